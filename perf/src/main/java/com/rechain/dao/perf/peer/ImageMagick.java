@@ -42,8 +42,25 @@ public final class ImageMagick {
      */
     public static ImageMagick in(Path folder) throws IOException, MissingToolException {
         Optional<Path> current = Tool.MAGICK.find();
-        Path program = current.isPresent() ? current.get() : Tool.CONVERT.require();
+        return of(current.isPresent() ? current.get() : Tool.CONVERT.require(), folder);
+    }
+
+    static ImageMagick of(Path program, Path folder) throws IOException, MissingToolException {
+        if (!version(program).contains("Version: ImageMagick")) {
+            throw new MissingToolException(
+                    program + " is not ImageMagick (apt-get install imagemagick)");
+        }
         return new ImageMagick(program, Files.createDirectories(folder).toAbsolutePath());
+    }
+
+    /** Other programs have the name {@code convert} too, for example that of GraphicsMagick. */
+    private static String version(Path program) throws IOException {
+        Process process =
+                new ProcessBuilder(program.toString(), "-version")
+                        .redirectErrorStream(true)
+                        .start();
+        process.getOutputStream().close();
+        return new String(process.getInputStream().readAllBytes(), UTF_8);
     }
 
     /**

@@ -2,12 +2,14 @@ package com.rechain.dao.perf.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,11 +21,23 @@ class ImageMagickTest {
     private ImageMagick program;
 
     @BeforeEach
-    void find() throws IOException, MissingToolException {
-        assumeTrue(
-                Tool.MAGICK.find().or(Tool.CONVERT::find).isPresent(),
-                "ImageMagick is not installed");
-        program = ImageMagick.in(folder.resolve("new"));
+    void find() throws IOException {
+        try {
+            program = ImageMagick.in(folder.resolve("new"));
+        } catch (MissingToolException e) {
+            abort(e.getMessage());
+        }
+    }
+
+    @Test
+    void anotherProgramWithItsNameCountsAsMissing() throws IOException {
+        Path other =
+                Files.writeString(folder.resolve("convert"), "#!/bin/sh\necho GraphicsMagick\n");
+        Files.setPosixFilePermissions(other, PosixFilePermissions.fromString("rwx------"));
+
+        assertThatThrownBy(() -> ImageMagick.of(other, folder))
+                .isInstanceOf(MissingToolException.class)
+                .hasMessage(other + " is not ImageMagick (apt-get install imagemagick)");
     }
 
     @Test
