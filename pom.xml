@@ -46,14 +46,16 @@
         <!-- Fixed so that two builds of one commit give the same bytes. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <!-- Of the test forks. Never undefined: that would kill them. Quarkus' threads reset their locals on JDK 24+ only with add-opens.
-             The first compiler alone: a test run ends before the second one has paid for itself, which takes a quarter of the CPU. -->
-        <argLine>--add-opens java.base/java.lang=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+             The other options save processor time in a run of a few minutes; QuickJvm of devstack explains them. -->
+        <argLine>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
         <!-- Which home the integration tests take their databases, cache and broker from: embedded | containers. -->
         <dao.backing>embedded</dao.backing>
         <!-- Whether tests that are the same in every home are repeated in containers. -->
         <dao.backing.complete>false</dao.backing.complete>
         <!-- A test that takes longer hangs. It fails then, and the log has what each thread was doing. -->
         <dao.test.timeout>10 m</dao.test.timeout>
+        <!-- Warnings fail no build and take a quarter of the compiler's time. The profile "advice" shows them. -->
+        <errorprone.options>-XepDisableAllWarnings</errorprone.options>
         <skipTests>false</skipTests>
         <!-- Quarkus modules name JBoss' own here. -->
         <log.manager>java.util.logging.LogManager</log.manager>
@@ -366,7 +368,7 @@
                         <compilerArgs>
                             <arg>-XDcompilePolicy=simple</arg>
                             <arg>--should-stop=ifError=FLOW</arg>
-                            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=com.rechain.dao -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir,io.quarkus.test.common.http.TestHTTPResource,jakarta.persistence.Id,jakarta.persistence.Column,jakarta.persistence.Embedded,jakarta.persistence.EmbeddedId</arg>
+                            <arg>-Xplugin:ErrorProne ${errorprone.options} -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=com.rechain.dao -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir,io.quarkus.test.common.http.TestHTTPResource,jakarta.persistence.Id,jakarta.persistence.Column,jakarta.persistence.Embedded,jakarta.persistence.EmbeddedId</arg>
                         </compilerArgs>
                         <annotationProcessorPaths>
                             <path>
@@ -602,7 +604,7 @@
                             <compilerArgs combine.self="override">
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+                                <arg>-Xplugin:ErrorProne ${errorprone.options} -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
                             </compilerArgs>
                         </configuration>
                     </execution>
@@ -632,6 +634,13 @@
                 <mdep.skip>true</mdep.skip>
                 <mdep.analyze.skip>true</mdep.analyze.skip>
                 <spotless.check.skip>true</spotless.check.skip>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Shows the warnings of Error Prone too, for the modules that are compiled: mvn -Padvice clean test-compile -->
+            <id>advice</id>
+            <properties>
+                <errorprone.options/>
             </properties>
         </profile>
         <profile>

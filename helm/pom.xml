@@ -56,6 +56,8 @@
                     <environmentVariables>
                         <!-- Rendering looks Secrets up in a cluster: that of the tests, never the developer's. -->
                         <KUBECONFIG>${project.build.directory}/kubeconfig</KUBECONFIG>
+                        <!-- Helm is written in Go, whose default collects garbage after every few megabytes. -->
+                        <GOGC>800</GOGC>
                     </environmentVariables>
                 </configuration>
             </plugin>

@@ -49,11 +49,13 @@ class PrometheusToolsTest {
                         + " prometheus-alertmanager.");
         List<String> command = new ArrayList<>(List.of(tool));
         arguments.forEach(command::add);
-        Process process =
+        ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .directory(ModuleFiles.MODULE.toFile())
-                        .redirectErrorStream(true)
-                        .start();
+                        .redirectErrorStream(true);
+        // The tools are written in Go, whose default collects garbage after every few megabytes.
+        builder.environment().put("GOGC", "800");
+        Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
     }

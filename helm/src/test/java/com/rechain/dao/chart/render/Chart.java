@@ -6,7 +6,6 @@ import com.marcnuri.helm.DryRun;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.InstallCommand;
 import com.marcnuri.helm.LintResult;
-import com.marcnuri.helm.TemplateCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  */
 public record Chart(List<Path> valueFiles) {
     public static final Path FOLDER = Path.of("rechain-dao").toAbsolutePath();
-    private static final String KUBERNETES = "1.34.0";
 
     /** A release that brings its own databases, Redis and Kafka, to try the platform. */
     public static Chart trial() {
@@ -77,24 +75,12 @@ public record Chart(List<Path> valueFiles) {
 
     /** Renders the manifests of a new release as YAML. */
     public String text(String release) {
-        return ChartCopy.hooked(text(ChartCopy.WITHOUT_HOOKS, release));
+        return ChartCopy.hooked(Rendering.text(ChartCopy.WITHOUT_HOOKS, release, valueFiles));
     }
 
     /** Renders the manifests of an upgrade of the release {@code dao}, without hooks. */
     public Manifests upgrade() {
-        return Manifests.parse(text(ChartCopy.OF_AN_UPGRADE, "dao"));
-    }
-
-    private String text(Path sources, String release) {
-        FakeApiServer.start();
-        TemplateCommand template =
-                new Helm(sources)
-                        .template()
-                        .withName(release)
-                        .withNamespace("dao")
-                        .withKubeVersion(KUBERNETES);
-        valueFiles.forEach(template::withValuesFile);
-        return template.call();
+        return Manifests.parse(Rendering.text(ChartCopy.OF_AN_UPGRADE, "dao", valueFiles));
     }
 
     /** The notes that Helm prints after the installation. */
@@ -104,7 +90,7 @@ public record Chart(List<Path> valueFiles) {
                         .install()
                         .withName("dao")
                         .withNamespace("dao")
-                        .withKubeVersion(KUBERNETES)
+                        .withKubeVersion(Rendering.KUBERNETES)
                         .clientOnly()
                         .dryRun()
                         .withDryRunOption(DryRun.CLIENT);

@@ -41,6 +41,11 @@ public final class FakeApiServer {
         // Calling any method loads the class, which starts the server.
     }
 
+    /** The Secrets that exist now. */
+    static Map<String, String> secrets() {
+        return Map.copyOf(INSTANCE.secrets);
+    }
+
     /**
      * Adds a Secret.
      *

@@ -23,7 +23,7 @@ final class Bootstrap {
 
     private Bootstrap(double[] logRatios) {
         this.logRatios = logRatios;
-        mean = Arrays.stream(logRatios).average().orElseThrow();
+        mean = mean(logRatios);
         error = standardError(logRatios, mean);
         studentised = resample();
     }
@@ -63,7 +63,7 @@ final class Bootstrap {
             for (int j = 0; j < resampled.length; j++) {
                 resampled[j] = logRatios[random.nextInt(logRatios.length)];
             }
-            double resampledMean = Arrays.stream(resampled).average().orElseThrow();
+            double resampledMean = mean(resampled);
             double resampledError = standardError(resampled, resampledMean);
             // Skip resamples of almost equal pairs: their spread is too small to divide by.
             if (resampledError > TOO_ALIKE * error) {
@@ -73,6 +73,15 @@ final class Bootstrap {
         double[] sorted = Arrays.copyOf(found, count);
         Arrays.sort(sorted);
         return sorted;
+    }
+
+    // A loop, because a stream costs many times as much for a dozen values.
+    private static double mean(double[] values) {
+        double sum = 0;
+        for (double value : values) {
+            sum += value;
+        }
+        return sum / values.length;
     }
 
     private static double standardError(double[] values, double mean) {
