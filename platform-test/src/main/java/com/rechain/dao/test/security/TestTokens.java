@@ -1,9 +1,19 @@
 package com.rechain.dao.test.security;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Creates access tokens like those of user-service. The users need not exist. */
 public final class TestTokens {
+    /** Far less than the lifetime of a token, so that a test can use what it gets for minutes. */
+    private static final Duration REUSE = Duration.ofMinutes(1);
+
+    private static final Map<UUID, Signed> SIGNED = new ConcurrentHashMap<>();
+
+    private record Signed(String token, Instant at) {}
 
     private TestTokens() {}
 
@@ -12,9 +22,18 @@ public final class TestTokens {
         return draft(userId, handle).signed();
     }
 
-    /** A valid token with a handle that is derived from the id. */
+    /**
+     * A valid token with a handle that is derived from the id. It is the same for a minute, because
+     * a signature costs more than most requests of a test.
+     */
     public static String of(UUID userId) {
-        return of(userId, "user-" + userId.toString().substring(24));
+        Instant now = Instant.now();
+        Signed known = SIGNED.get(userId);
+        if (known == null || known.at().plus(REUSE).isBefore(now)) {
+            known = new Signed(of(userId, "user-" + userId.toString().substring(24)), now);
+            SIGNED.put(userId, known);
+        }
+        return known.token();
     }
 
     /** A draft of a valid token, which a test can change before it is signed. */

@@ -2,6 +2,8 @@ package com.rechain.dao.user.support;
 
 import static io.restassured.RestAssured.given;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
@@ -20,6 +22,8 @@ public record Person(
     public static final String PASSWORD = "tea with the difference engine";
     public static final String COOKIE = "dao_refresh";
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     /** Registers a new person and signs them in. */
     public static Person create() {
         String handle = newHandle();
@@ -30,12 +34,21 @@ public record Person(
         Response signedIn = signIn(email, PASSWORD, address);
         signedIn.then().statusCode(200);
         return new Person(
-                UUID.fromString(registered.path("id")),
+                UUID.fromString(text(registered, "id")),
                 handle,
                 email,
-                signedIn.path("accessToken"),
+                text(signedIn, "accessToken"),
                 signedIn.cookie(COOKIE),
                 address);
+    }
+
+    /** A field of a response. {@code Response.path} would compile a Groovy script for it. */
+    private static String text(Response response, String field) {
+        try {
+            return JSON.readTree(response.asString()).required(field).asText();
+        } catch (JsonProcessingException e) {
+            throw new AssertionError("The response is not JSON: " + response.asString(), e);
+        }
     }
 
     public static String newHandle() {
@@ -84,7 +97,7 @@ public record Person(
                 sends(Map.of("slug", newHandle(), "name", "A space", "visibility", visibility))
                         .post("/api/v1/spaces");
         space.then().statusCode(201);
-        return UUID.fromString(space.path("id"));
+        return UUID.fromString(text(space, "id"));
     }
 
     public Response joins(UUID space) {

@@ -134,7 +134,7 @@ class SigningKeysIT {
                                 .list(c, row -> row.getString("text")));
 
         assertThat(found).hasSizeGreaterThanOrEqualTo(3);
-        assertThat(found.getFirst()).startsWith("$argon2id$v=19$m=19456,t=2,p=1$");
+        assertThat(found.getFirst()).startsWith("$argon2id$v=19$m=256,t=2,p=1$");
         assertThat(found)
                 .noneMatch(text -> text.contains(PASSWORD) || text.contains(ada.refreshToken()));
         // An unencrypted PKCS #8 key begins with these bytes.

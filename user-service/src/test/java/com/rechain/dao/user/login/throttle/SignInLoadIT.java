@@ -202,7 +202,7 @@ class SignInLoadIT {
         Person.signIn(ada.email(), PASSWORD, ada.address()).then().statusCode(200);
 
         PasswordHash renewed = credentials.password(ada.id()).orElseThrow();
-        assertThat(renewed.parameters()).isEqualTo(new Argon2Parameters(19_456, 2, 1));
+        assertThat(renewed.parameters()).isEqualTo(new Argon2Parameters(256, 2, 1));
         Person.signIn(ada.email(), PASSWORD, ada.address()).then().statusCode(200);
         assertThat(credentials.password(ada.id())).contains(renewed);
         assertThat(credentials.replace(UUID.randomUUID(), present, weak)).isFalse();
