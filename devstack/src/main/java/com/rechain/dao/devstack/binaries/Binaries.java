@@ -43,6 +43,11 @@ public final class Binaries {
         this.folder = folder.toAbsolutePath();
     }
 
+    /** The file in which the JVM of Kafka keeps its loaded classes. It may not exist yet. */
+    public Path kafkaClasses() {
+        return folder.resolve("kafka.jsa");
+    }
+
     /** The folder with MariaDB's {@code bin} and {@code share}. */
     public Path mariaDb() {
         requireLinux("amd64");

@@ -46,8 +46,13 @@ final class LocalStack implements AutoCloseable {
     /**
      * @param operator the handle of the operator of the platform; empty to leave that to the
      *     environment
+     * @param shortRun see {@link FleetSettings#forShortRun}
      */
-    LocalStack(Workspace workspace, Map<ServiceName, Integer> counts, Optional<String> operator) {
+    LocalStack(
+            Workspace workspace,
+            Map<ServiceName, Integer> counts,
+            Optional<String> operator,
+            boolean shortRun) {
         this.mail =
                 MailCatcher.server(
                         workspace.state(),
@@ -77,7 +82,7 @@ final class LocalStack implements AutoCloseable {
         for (Map.Entry<ServiceName, Integer> count : counts.entrySet()) {
             settings = settings.withInstances(count.getKey(), count.getValue());
         }
-        this.fleet = Fleet.of(backing, settings);
+        this.fleet = Fleet.of(backing, shortRun ? settings.forShortRun() : settings);
         this.processes = new ProcessGroup(servers().map(ProcessServer::process).toList());
     }
 

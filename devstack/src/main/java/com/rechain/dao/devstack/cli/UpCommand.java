@@ -41,6 +41,11 @@ final class UpCommand implements Callable<Integer> {
     @Option(names = "--no-training", description = "Does not train the services in the background.")
     private boolean noTraining;
 
+    @Option(
+            names = "--short-run",
+            description = "Starts faster and reaches lower rates, for tests; does not train.")
+    private boolean shortRun;
+
     private volatile boolean stopping;
 
     @Override
@@ -51,7 +56,7 @@ final class UpCommand implements Callable<Integer> {
         requireNothingRuns(workspace);
         requireDisk(workspace.root());
         LocalDemo demo = new LocalDemo(workspace, !noDemo, operators());
-        LocalStack stack = new LocalStack(workspace, instances, demo.operator());
+        LocalStack stack = new LocalStack(workspace, instances, demo.operator(), shortRun);
         stack.requirePorts();
         BackgroundTraining training = new BackgroundTraining(workspace);
         Runtime.getRuntime()
@@ -94,7 +99,10 @@ final class UpCommand implements Callable<Integer> {
         try {
             rest.run();
             stack.awaitAll();
-            if (!noTraining && BackgroundTraining.isOfUse(Workspace.here()) && training.start()) {
+            if (!noTraining
+                    && !shortRun
+                    && BackgroundTraining.isOfUse(Workspace.here())
+                    && training.start()) {
                 console.print(
                         "  The services are being trained in the background, so that the next"
                                 + " start is faster");

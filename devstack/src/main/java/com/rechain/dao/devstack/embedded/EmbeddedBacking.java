@@ -33,7 +33,9 @@ public final class EmbeddedBacking implements BackingServices {
         this.primary = new MariaDb("primary", state, mariaDb, ports.primary(), secrets);
         this.replica = new MariaDb("replica", state, mariaDb, ports.replica(), secrets);
         this.redis = Redis.server(state, binaries.redis(), ports.redis());
-        this.kafka = new KafkaBroker(state, ports.kafka(), ports.kafkaController());
+        this.kafka =
+                new KafkaBroker(
+                        state, ports.kafka(), ports.kafkaController(), binaries.kafkaClasses());
         this.replication = new MariaDbReplication(secrets);
         this.schemas = new SchemaProvisioner(secrets);
     }

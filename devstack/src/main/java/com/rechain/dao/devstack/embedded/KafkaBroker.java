@@ -5,6 +5,7 @@ import com.rechain.dao.devstack.binaries.JarFiles;
 import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.devstack.process.ProcessSpec;
+import com.rechain.dao.devstack.process.QuickJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -25,11 +26,15 @@ final class KafkaBroker {
     private final int controllerPort;
     private final ProcessServer server;
 
-    KafkaBroker(Path state, int port, int controllerPort) {
+    /**
+     * @param classArchive where the JVM keeps the classes that it has loaded, for a faster next
+     *     start
+     */
+    KafkaBroker(Path state, int port, int controllerPort, Path classArchive) {
         this.folder = state.toAbsolutePath().resolve("kafka");
         this.port = port;
         this.controllerPort = controllerPort;
-        ProcessSpec spec = new ProcessSpec("kafka", command(), Map.of(), folder, state);
+        ProcessSpec spec = new ProcessSpec("kafka", command(classArchive), Map.of(), folder, state);
         this.server = new ProcessServer(spec, port, () -> Ports.answers(port));
     }
 
@@ -55,14 +60,14 @@ final class KafkaBroker {
         }
     }
 
-    private List<String> command() {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    private List<String> command(Path classArchive) {
+        return QuickJvm.command(
                 "-Xms128m",
                 "-Xmx256m",
-                "-XX:+UseSerialGC",
-                // A fast start matters more than throughput here.
-                "-XX:TieredStopAtLevel=1",
+                // Written at the end of a run if it is missing or does not fit the JDK or the jars.
+                "-XX:+AutoCreateSharedArchive",
+                "-XX:SharedArchiveFile=" + classArchive,
+                "-Xlog:cds*=off",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Dlog4j2.configurationFile=" + logging(),
                 "-Djava.awt.headless=true",

@@ -30,22 +30,22 @@ public final class AotCache {
     }
 
     /** Stores {@code made} as the cache of a service in its current build. */
-    public static void keep(Path root, ServiceName service, Path made) {
-        ServiceJvm.cache(root, service).replaceBy(made);
+    public static void keep(Path root, ServiceName service, Training training, Path made) {
+        ServiceJvm.cache(root, service, training).replaceBy(made);
     }
 
     /** Whether every service has a cache for its current build. */
-    public static boolean existsForAll(Path root) {
+    public static boolean existsForAll(Path root, Training training) {
         return Stream.of(ServiceName.values())
-                .allMatch(service -> ServiceJvm.cache(root, service).exists());
+                .allMatch(service -> ServiceJvm.cache(root, service, training).exists());
     }
 
     /**
      * @param root the repository, which contains the built services
      * @param options options of the JVM
      */
-    static AotCache of(Path root, ServiceName service, List<String> options) {
-        Path folder = root.resolve(".dao").resolve("aot");
+    static AotCache of(Path root, ServiceName service, Training training, List<String> options) {
+        Path folder = training.folder(root);
         String identity =
                 String.join("\n", System.getProperty("java.vm.version"), String.join("\n", options))
                         + "\n"

@@ -1,5 +1,6 @@
 package com.rechain.dao.devstack.fleet;
 
+import com.rechain.dao.devstack.process.QuickJvm;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -33,6 +34,7 @@ public record FleetSettings(
 
     private static final String JVM_OPTIONS = "JAVA_TOOL_OPTIONS";
     private static final String HEAP = "DAO_DEVSTACK_HEAP";
+    private static final String SHORT_RUN = "DAO_DEVSTACK_SHORT_RUN";
 
     public FleetSettings {
         counts = Map.copyOf(counts);
@@ -94,6 +96,18 @@ public record FleetSettings(
         return withVariable(service, JVM_OPTIONS, (before + " " + option).strip());
     }
 
+    /**
+     * Prepares the services for a run of a few minutes, such as a test: they get the options of
+     * {@link QuickJvm}, and AOT caches of a short training if there are no others.
+     */
+    public FleetSettings forShortRun() {
+        FleetSettings changed = this;
+        for (ServiceName service : ServiceName.values()) {
+            changed = changed.withVariable(service, SHORT_RUN, "true");
+        }
+        return changed;
+    }
+
     /** Sets the largest heap of a service's JVMs, such as {@code 512m}. */
     public FleetSettings withHeap(ServiceName service, String largest) {
         return withVariable(service, HEAP, largest);
@@ -114,6 +128,10 @@ public record FleetSettings(
     /** The largest heap of a service's JVMs; empty for the usual one. */
     Optional<String> heap(ServiceName service) {
         return Optional.ofNullable(variablesOf(service).get(HEAP));
+    }
+
+    boolean isShortRun(ServiceName service) {
+        return variablesOf(service).containsKey(SHORT_RUN);
     }
 
     int count(ServiceName service) {

@@ -2,6 +2,7 @@ package com.rechain.dao.devstack.fleet;
 
 import com.rechain.dao.devstack.binaries.JarFiles;
 import com.rechain.dao.devstack.launch.LaunchException;
+import com.rechain.dao.devstack.process.QuickJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,8 +31,8 @@ final class ServiceJvm {
     }
 
     /** The AOT cache for the current build of a service. */
-    static AotCache cache(Path root, ServiceName service) {
-        return AotCache.of(root, service, OPTIONS);
+    static AotCache cache(Path root, ServiceName service, Training training) {
+        return AotCache.of(root, service, training, OPTIONS);
     }
 
     /** The file to which a training run writes its cache. */
@@ -53,6 +54,9 @@ final class ServiceJvm {
         return Stream.of(
                         Stream.of(Path.of(System.getProperty("java.home"), "bin", "java")),
                         OPTIONS.stream(),
+                        settings.isShortRun(service)
+                                ? QuickJvm.OPTIONS.stream()
+                                : Stream.<String>empty(),
                         // The last one counts.
                         settings.heap(service).map("-Xmx"::concat).stream(),
                         aotOption(service).stream(),
@@ -62,11 +66,20 @@ final class ServiceJvm {
                 .toList();
     }
 
+    /** The best one first. */
+    private Stream<Training> usableTrainings(ServiceName service) {
+        return settings.isShortRun(service)
+                ? Stream.of(Training.FULL, Training.SHORT)
+                : Stream.of(Training.FULL);
+    }
+
     private Optional<String> aotOption(ServiceName service) {
         return switch (settings.aot()) {
             case USE ->
-                    Optional.of(cache(settings.root(), service))
+                    usableTrainings(service)
+                            .map(training -> cache(settings.root(), service, training))
                             .filter(AotCache::exists)
+                            .findFirst()
                             .map(cache -> "-XX:AOTCache=" + cache.file());
             case TRAIN -> Optional.of("-XX:AOTCacheOutput=" + trained(settings.state(), service));
             case OFF -> Optional.empty();

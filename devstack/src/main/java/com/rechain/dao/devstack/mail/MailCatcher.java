@@ -5,6 +5,7 @@ import com.rechain.dao.devstack.binaries.JarFiles;
 import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.devstack.process.ProcessSpec;
+import com.rechain.dao.devstack.process.QuickJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,11 +41,8 @@ public final class MailCatcher {
     }
 
     private static List<String> command(MailPorts ports) {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        return QuickJvm.command(
                 "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 // There is no logging library on the class path, which is no fault.
                 "-Dslf4j.internal.verbosity=ERROR",
                 "-cp",

@@ -10,6 +10,7 @@ import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.PortPlan;
 import com.rechain.dao.devstack.fleet.ServiceName;
+import com.rechain.dao.devstack.fleet.Training;
 import com.rechain.dao.devstack.launch.Folders;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.mail.MailCatcher;
@@ -56,11 +57,13 @@ public final class AotTraining {
     }
 
     /** Trains the current build of the services, for use by devstack. */
-    public static AotTraining ofBuild(Workspace workspace) {
+    public static AotTraining ofBuild(Workspace workspace, Training training) {
         return new AotTraining(
                 workspace,
-                settings -> settings.withAot(AotMode.TRAIN),
-                (service, cache) -> AotCache.keep(workspace.root(), service, cache));
+                settings ->
+                        (training == Training.SHORT ? settings.forShortRun() : settings)
+                                .withAot(AotMode.TRAIN),
+                (service, cache) -> AotCache.keep(workspace.root(), service, training, cache));
     }
 
     /**

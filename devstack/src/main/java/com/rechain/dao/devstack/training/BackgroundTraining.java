@@ -1,9 +1,11 @@
 package com.rechain.dao.devstack.training;
 
 import com.rechain.dao.devstack.fleet.AotCache;
+import com.rechain.dao.devstack.fleet.Training;
 import com.rechain.dao.devstack.process.BackgroundPriority;
 import com.rechain.dao.devstack.process.ChildProcess;
 import com.rechain.dao.devstack.process.ProcessSpec;
+import com.rechain.dao.devstack.process.QuickJvm;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,11 +30,8 @@ public final class BackgroundTraining implements AutoCloseable {
 
     public BackgroundTraining(Workspace workspace) {
         List<String> command =
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                QuickJvm.command(
                         "-Xmx128m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-Djava.awt.headless=true",
                         "-Ddao.root=" + workspace.root(),
                         "-cp",
@@ -52,7 +51,8 @@ public final class BackgroundTraining implements AutoCloseable {
 
     /** Whether a service has no AOT cache yet and there is enough memory for a second platform. */
     public static boolean isOfUse(Workspace workspace) {
-        return !AotCache.existsForAll(workspace.root()) && availableKib() >= MEMORY_KIB;
+        return !AotCache.existsForAll(workspace.root(), Training.FULL)
+                && availableKib() >= MEMORY_KIB;
     }
 
     /** Begins the training. Returns false if it was closed before. */

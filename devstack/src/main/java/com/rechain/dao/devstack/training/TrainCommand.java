@@ -1,10 +1,13 @@
 package com.rechain.dao.devstack.training;
 
+import com.rechain.dao.devstack.fleet.AotCache;
+import com.rechain.dao.devstack.fleet.Training;
 import com.rechain.dao.devstack.workspace.Console;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -19,6 +22,8 @@ import picocli.CommandLine.Spec;
                 "Creates AOT caches from a minute of traffic, so that the services start"
                         + " faster.")
 public final class TrainCommand implements Callable<Integer> {
+    private static final Duration SHORT_TRAFFIC = Duration.ofSeconds(5);
+
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before the call
     private CommandSpec spec;
@@ -32,6 +37,12 @@ public final class TrainCommand implements Callable<Integer> {
             description = "Trains the images with this tag, for ./dao images.")
     private @Nullable String images;
 
+    @Option(
+            names = "--for-tests",
+            description =
+                    "Trains for a few seconds, and only if the build has no caches; ./dao test does so.")
+    private boolean forTests;
+
     /** Runs only this command, for {@link BackgroundTraining}. */
     public static void main(String... arguments) {
         System.exit(new CommandLine(new TrainCommand()).execute(arguments));
@@ -39,17 +50,22 @@ public final class TrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Workspace workspace = Workspace.here();
+        if (forTests
+                && Stream.of(Training.values())
+                        .anyMatch(kind -> AotCache.existsForAll(workspace.root(), kind))) {
+            return 0;
+        }
         Console console = new Console(spec.commandLine().getOut());
         console.print("Training the services");
-        console.timed(
-                "total",
-                () -> training(Workspace.here()).run(Duration.ofSeconds(seconds), console));
+        Duration traffic = forTests ? SHORT_TRAFFIC : Duration.ofSeconds(seconds);
+        console.timed("total", () -> training(workspace).run(traffic, console));
         return 0;
     }
 
     private AotTraining training(Workspace workspace) {
         if (images == null) {
-            return AotTraining.ofBuild(workspace);
+            return AotTraining.ofBuild(workspace, forTests ? Training.SHORT : Training.FULL);
         }
         Path folder = workspace.state().resolve("aot").resolve("images");
         return AotTraining.ofImages(workspace, images, folder);

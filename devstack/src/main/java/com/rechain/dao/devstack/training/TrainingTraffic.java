@@ -27,6 +27,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class TrainingTraffic {
     private static final int MEMBERS = 8;
+
+    /**
+     * After so many requests the mix repeats. Even on a slow machine each member sends them once.
+     */
+    private static final int KINDS = 20;
+
     private static final Duration OPEN = Duration.ofHours(1);
 
     private final ApiClient anonymous;
@@ -82,7 +88,7 @@ final class TrainingTraffic {
         }
 
         void act(Instant end) {
-            for (int n = 0; Instant.now().isBefore(end); n++) {
+            for (int n = 0; n < KINDS || Instant.now().isBefore(end); n++) {
                 try {
                     if (step(n).succeeded()) {
                         answered.incrementAndGet();
@@ -102,7 +108,7 @@ final class TrainingTraffic {
             }
             String proposal = proposals.get(n % proposals.size());
             ApiClient api = member.api().trying(1);
-            return switch (n % 20) {
+            return switch (n % KINDS) {
                 case 1, 4, 8, 12, 16 -> api.put(proposal + "/ballot", Map.of("choice", 1 + n % 3));
                 case 2 -> api.post(proposal + "/comments", Map.of("body", "Comment " + n));
                 case 3 -> api.get(proposal + "/comments");

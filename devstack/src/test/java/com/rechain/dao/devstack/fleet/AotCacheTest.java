@@ -55,10 +55,10 @@ class AotCacheTest {
         FleetSettings settings = FleetSettings.of(root, root.resolve("state"), PortPlan.FIXED);
         assertThat(command(settings)).noneMatch(option -> option.contains("AOT"));
 
-        ServiceJvm.cache(root, SERVICE).replaceBy(made("cache"));
+        ServiceJvm.cache(root, SERVICE, Training.FULL).replaceBy(made("cache"));
 
         assertThat(command(settings))
-                .contains("-XX:AOTCache=" + ServiceJvm.cache(root, SERVICE).file());
+                .contains("-XX:AOTCache=" + ServiceJvm.cache(root, SERVICE, Training.FULL).file());
         assertThat(command(settings.withAot(AotMode.OFF)))
                 .noneMatch(option -> option.contains("AOT"));
         assertThat(command(settings.withAot(AotMode.TRAIN)))
@@ -70,7 +70,7 @@ class AotCacheTest {
     }
 
     private AotCache cache(String option) {
-        return AotCache.of(root, SERVICE, List.of(option));
+        return AotCache.of(root, SERVICE, Training.FULL, List.of(option));
     }
 
     private Path made(String content) throws IOException {

@@ -85,9 +85,38 @@ class ServiceJvmTest {
         assertThat(command()).endsWith("-jar", runner.toString());
     }
 
+    @Test
+    void onlyAShortRunUsesTheCacheOfAShortTraining() throws IOException {
+        String option = trained(Training.SHORT);
+
+        assertThat(command(usual().forShortRun())).contains(option, "-XX:TieredStopAtLevel=1");
+        assertThat(command(usual())).doesNotContain(option, "-XX:TieredStopAtLevel=1");
+    }
+
+    @Test
+    void aShortRunPrefersTheCacheOfAFullTraining() throws IOException {
+        String full = trained(Training.FULL);
+        String brief = trained(Training.SHORT);
+
+        assertThat(command(usual().forShortRun())).contains(full).doesNotContain(brief);
+    }
+
+    /** Stores a cache, and returns the option that names it. */
+    private String trained(Training training) throws IOException {
+        AotCache.keep(root, SERVICE, training, Files.writeString(root.resolve("made"), "cache"));
+        return "-XX:AOTCache=" + ServiceJvm.cache(root, SERVICE, training).file();
+    }
+
+    private FleetSettings usual() {
+        return FleetSettings.of(root, root.resolve("state"), PortPlan.FIXED);
+    }
+
+    private static List<String> command(FleetSettings settings) {
+        return new ServiceJvm(settings).command(SERVICE);
+    }
+
     private List<String> command() {
-        FleetSettings settings = FleetSettings.of(root, root.resolve("state"), PortPlan.FIXED);
-        return new ServiceJvm(settings.withAot(AotMode.OFF)).command(SERVICE);
+        return command(usual().withAot(AotMode.OFF));
     }
 
     private static void writeJar(Path file, String classPath) throws IOException {

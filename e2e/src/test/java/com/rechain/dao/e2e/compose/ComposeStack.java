@@ -28,7 +28,7 @@ public final class ComposeStack {
      * for that reason must not fail the test.
      */
     private static final String JAVA_OPTIONS =
-            "-XX:AOTMode=on -XX:TieredStopAtLevel=1"
+            "-XX:AOTMode=on -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
                     + " -Ddao.ballots.deadline=20s -Ddao.closing.grace=25s"
                     + " -Ddao.gateway.deadline.attempt=PT25S -Ddao.gateway.deadline.answer=PT30S";
 
@@ -110,6 +110,8 @@ public final class ComposeStack {
                         .with("DAO_PORTS", port + "-" + (port + 1))
                         // Allows votes of a second or two, so that tests do not wait long.
                         .with("DAO_PROPOSAL_MIN_VOTING_PERIOD", "PT1S")
+                        // Without the second compiler there is little to warm up.
+                        .with("DAO_WARM_UP_TIME", "2s")
                         .with("DAO_JAVA_OPTS", JAVA_OPTIONS);
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> compose.run("down", "-v", "-t", "1")));

@@ -50,6 +50,7 @@ class KeycloakIT {
         keycloak = new Keycloak(distribution.get(), state);
         FleetSettings settings =
                 FleetSettings.of(DaoRoot.path(), state, PortPlan.free())
+                        .forShortRun()
                         .withVariable(
                                 ServiceName.USER_SERVICE, "DAO_OIDC_ISSUER", keycloak.issuer())
                         .withVariable(

@@ -78,6 +78,7 @@ public final class Suite {
         // Allows votes of a second or two, so that tests need not wait long for the end.
         FleetSettings settings =
                 FleetSettings.of(DaoRoot.path(), state, PortPlan.free())
+                        .forShortRun()
                         .withInstances(ServiceName.VOTING_SERVICE, 2)
                         .withVariable(
                                 ServiceName.PROPOSAL_SERVICE,
@@ -94,6 +95,8 @@ public final class Suite {
                                 BALLOT_DEADLINE.toString())
                         .withVariable(ServiceName.VOTING_SERVICE, "DAO_CLOSING_GRACE", "PT4S")
                         .withVariable(ServiceName.USER_SERVICE, "DAO_OPERATORS", OPERATOR)
+                        // Cheap hashes, because the tests register thousands of people.
+                        .withVariable(ServiceName.USER_SERVICE, "DAO_PASSWORDS_MEMORY_KIB", "256")
                         // Tests receive webhooks on this machine.
                         .withVariable(
                                 ServiceName.PROPOSAL_SERVICE,
@@ -119,8 +122,6 @@ public final class Suite {
         for (ServiceName service : ServiceName.values()) {
             // Long enough to see that a stopping service still answers.
             settings = settings.withVariable(service, "DAO_SHUTDOWN_DELAY", "PT5S");
-            // The processes do not run long enough to benefit from the second compiler.
-            settings = settings.withJvmOption(service, "-XX:TieredStopAtLevel=1");
         }
         Collector collector = new Collector();
         Fleet fleet = Fleet.of(backing, observed(settings, collector));

@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.lab;
 
+import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.perf.lab.community.Community;
 import com.rechain.dao.perf.lab.community.RequiredRows;
 import com.rechain.dao.perf.lab.result.RunFolder;
@@ -55,7 +56,7 @@ final class Lab {
         List<RunSummary> summaries = new ArrayList<>();
         Path results = root.resolve("perf").resolve("results");
         try (TemporaryFolder jobs = jobs();
-                Platform platform = Platforms.open(root, url)) {
+                Platform platform = Platforms.open(root, url, this::adapted)) {
             for (Cell cell : cells) {
                 RequiredRows.require(platform, cell);
             }
@@ -82,6 +83,13 @@ final class Lab {
         System.out.println();
         System.out.println(RunTable.of(summaries));
         return summaries.stream().allMatch(RunSummary::passed);
+    }
+
+    /** Times do not decide at the scale of CI, and its tests last only seconds. */
+    private FleetSettings adapted(FleetSettings usual) {
+        return cells.stream().allMatch(cell -> cell.scale() == Scale.CI)
+                ? usual.forShortRun()
+                : usual;
     }
 
     private RunSummary run(

@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.platform;
 
 import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.perf.cli.UsageException;
 import java.io.UncheckedIOException;
@@ -14,14 +15,16 @@ public final class Platforms {
 
     /**
      * Starts a temporary platform if {@code url} is empty, otherwise uses the one at that address.
+     *
+     * @param change adapts the settings of a temporary platform
      */
-    public static Platform open(Path root, String url) {
+    public static Platform open(Path root, String url, UnaryOperator<FleetSettings> change) {
         if (url.isEmpty()) {
             System.out.println("Starting a temporary platform for the lab");
             Progress progress =
                     (what, took) ->
                             System.out.printf("  %-20s ready after %d ms%n", what, took.toMillis());
-            return TemporaryPlatform.start(root, "lab", UnaryOperator.identity(), progress);
+            return TemporaryPlatform.start(root, "lab", change, progress);
         }
         URI gateway = gateway(url);
         requireAnswer(gateway);

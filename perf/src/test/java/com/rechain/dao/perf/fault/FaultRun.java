@@ -3,7 +3,6 @@ package com.rechain.dao.perf.fault;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
-import com.rechain.dao.devstack.fleet.ServiceName;
 import com.rechain.dao.perf.diagnose.figure.FigureSheet;
 import com.rechain.dao.perf.diagnose.figure.Figures;
 import com.rechain.dao.perf.fault.injection.Injection;
@@ -78,17 +77,9 @@ final class FaultRun {
     }
 
     private void restart(Injection injection) {
-        platform.restart(plain -> settings(injection, quicklyCompiled(plain)));
+        // With the first compiler alone, a service reaches its full speed within seconds.
+        platform.restart(plain -> settings(injection, plain.forShortRun()));
         isWarm = false;
-    }
-
-    /** With the first compiler alone, a service reaches its full speed within seconds. */
-    private static FleetSettings quicklyCompiled(FleetSettings plain) {
-        FleetSettings settings = plain;
-        for (ServiceName service : ServiceName.values()) {
-            settings = settings.withJvmOption(service, "-XX:TieredStopAtLevel=1");
-        }
-        return settings;
     }
 
     /**

@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.platform;
 
+import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rechain.dao.devstack.port.Ports;
@@ -19,7 +20,7 @@ class PlatformsTest {
     void aGatewayThatDoesNotAnswerIsNamed() {
         String url = "http://127.0.0.1:" + Ports.free(1)[0];
 
-        assertThatThrownBy(() -> Platforms.open(root, url))
+        assertThatThrownBy(() -> Platforms.open(root, url, identity()))
                 .isInstanceOf(UsageException.class)
                 .hasMessage("No gateway answers at " + url + ".");
     }
@@ -29,7 +30,7 @@ class PlatformsTest {
         try (Answering server = new Answering(404)) {
             String address = server.url().replace("http://127.0.0.1", "localhost");
 
-            assertThatThrownBy(() -> Platforms.open(root, address))
+            assertThatThrownBy(() -> Platforms.open(root, address, identity()))
                     .isInstanceOf(UsageException.class)
                     .hasMessage(
                             "--url takes an address such as http://127.0.0.1:8080, not %s.",
@@ -40,7 +41,7 @@ class PlatformsTest {
     @Test
     void anotherServerIsRefused() throws IOException {
         try (Answering server = new Answering(404)) {
-            assertThatThrownBy(() -> Platforms.open(root, server.url()))
+            assertThatThrownBy(() -> Platforms.open(root, server.url(), identity()))
                     .isInstanceOf(UsageException.class)
                     .hasMessageContaining("it answers the list of proposals with status 404");
         }
@@ -49,7 +50,7 @@ class PlatformsTest {
     @Test
     void aRemotePlatformNeedsItsVariables() throws IOException {
         try (Answering server = new Answering(200)) {
-            assertThatThrownBy(() -> Platforms.open(root, server.url()))
+            assertThatThrownBy(() -> Platforms.open(root, server.url(), identity()))
                     .isInstanceOf(UsageException.class)
                     .hasMessageContaining("DAO_PERF_DATABASE");
         }

@@ -70,6 +70,7 @@ final class ReleasedPlatform implements AutoCloseable {
                         new Binaries(new Workspace(DaoRoot.path()).binaries()));
         FleetSettings settings =
                 FleetSettings.of(DaoRoot.path(), state, PortPlan.free())
+                        .forShortRun()
                         .withVariable(
                                 ServiceName.PROPOSAL_SERVICE,
                                 "DAO_PROPOSAL_MIN_VOTING_PERIOD",

@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.lab.tool;
 
+import com.rechain.dao.devstack.process.QuickJvm;
 import com.rechain.dao.perf.scenario.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,12 +38,9 @@ final class Jmeter implements LoadTool {
     public List<String> command(Job job) throws IOException {
         String jars =
                 module.resolve("target/classes") + ":" + Files.readString(classPath()).strip();
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        return QuickJvm.command(
                 "-Xms256m",
                 "-Xmx1g",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Djava.awt.headless=true",
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "--add-opens=java.base/java.util=ALL-UNNAMED",

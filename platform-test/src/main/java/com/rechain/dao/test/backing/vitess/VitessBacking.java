@@ -12,6 +12,7 @@ import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.process.ProcessSpec;
+import com.rechain.dao.devstack.process.QuickJvm;
 import com.rechain.dao.test.statement.StatementLog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,11 +68,8 @@ public final class VitessBacking implements BackingServices {
 
     private ProcessServer proxy(String name, Path state, int port, BooleanSupplier answers) {
         List<String> command =
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                QuickJvm.command(
                         "-Xmx32m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         classPath(),
                         TcpProxy.class.getName(),

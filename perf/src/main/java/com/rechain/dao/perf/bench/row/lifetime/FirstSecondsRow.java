@@ -5,6 +5,7 @@ import com.rechain.dao.devstack.fleet.AotMode;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.devstack.fleet.ServiceName;
+import com.rechain.dao.devstack.fleet.Training;
 import com.rechain.dao.devstack.training.AotTraining;
 import com.rechain.dao.devstack.workspace.Workspace;
 import com.rechain.dao.perf.bench.trial.BenchSpace;
@@ -108,9 +109,9 @@ public final class FirstSecondsRow implements Row {
     }
 
     private static void trainIfNeeded(Path root) {
-        if (!AotCache.existsForAll(root)) {
+        if (!AotCache.existsForAll(root, Training.FULL)) {
             System.out.println("  training the services, because this build has no AOT cache");
-            AotTraining.ofBuild(new Workspace(root)).run(TRAINING, (_, _) -> {});
+            AotTraining.ofBuild(new Workspace(root), Training.FULL).run(TRAINING, (_, _) -> {});
         }
     }
 

@@ -1,0 +1,21 @@
+package com.rechain.dao.devstack.fleet;
+
+import java.nio.file.Path;
+
+/** How an AOT cache was made. Each kind has its folder, so that one does not replace the other. */
+public enum Training {
+    /** A minute of traffic: the cache has the classes, and which methods are hot. */
+    FULL(".dao/aot"),
+    /** Seconds of traffic with the first compiler: only the classes, which is enough for tests. */
+    SHORT(".dao/aot/short");
+
+    private final String folder;
+
+    Training(String folder) {
+        this.folder = folder;
+    }
+
+    Path folder(Path root) {
+        return root.resolve(folder);
+    }
+}
