@@ -69,6 +69,7 @@ public class FileCatalogue {
             quotas.lock(connection, spaceId);
         }
         if (!FileRows.add(connection, file, nextCheck())) {
+            keep(connection, file.key().hash(), uploaderId);
             return new Addition.Present(FileRows.find(connection, file.key().hash()).orElseThrow());
         }
         Optional<Problem> exceeded = quotas.use(connection, uploaderId, spaceId, file.bytes());
@@ -84,9 +85,30 @@ public class FileCatalogue {
      * Keeps a file that was sent again for as long as a new one. Returns false if it is gone
      * meanwhile.
      */
-    public boolean keep(String hash) {
+    public boolean keep(String hash, UUID senderId) {
+        return primary.call(connection -> keep(connection, hash, senderId));
+    }
+
+    private boolean keep(Connection connection, String hash, UUID senderId) throws SQLException {
         Instant checkAt = nextCheck();
-        return primary.call(connection -> FileRows.keep(connection, hash, checkAt));
+        // An unused file goes at its second check.
+        Instant sharedUntil = checkAt.plus(config.unused().pause());
+        return FileRows.keep(connection, hash, senderId, checkAt, sharedUntil);
+    }
+
+    /**
+     * Deletes an unused file for its uploader. Returns false if it stays, because another person
+     * has sent it too and may be about to use it.
+     */
+    public boolean takeBack(MediaFile file) {
+        return primary.transact(connection -> {
+            lock(connection, file);
+            if (FileRows.lockAndTellIfShared(connection, file.id(), clock.instant())) {
+                return false;
+            }
+            delete(connection, file, () -> true);
+            return true;
+        });
     }
 
     /** Something that must still hold when everything that a change needs is locked. */

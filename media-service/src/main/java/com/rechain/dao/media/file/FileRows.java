@@ -27,7 +27,12 @@ final class FileRows {
             """;
     // A file that is sent again will soon be used, so what is known of its use no longer counts.
     private static final String KEEP =
-            "UPDATE file SET check_at = ?, unused_since = NULL WHERE hash = ? AND state <> 'REMOVED'";
+            """
+            UPDATE file SET check_at = ?, unused_since = NULL, shared_until = IF(uploader_id <=> ?, shared_until, ?)
+            WHERE hash = ? AND state <> 'REMOVED'\
+            """;
+    private static final String SHARED_UNTIL =
+            "SELECT shared_until FROM file WHERE id = ? FOR UPDATE";
 
     private static final String REMOVE = "DELETE FROM file WHERE id = ? AND state <> 'REMOVED'";
     private static final String BAN =
@@ -36,11 +41,13 @@ final class FileRows {
             WHERE id = ? AND state <> 'REMOVED'\
             """;
 
-    // Unused files of a closed account go at the first answer, not at the second one.
+    // Unused files of a closed account go at the first answer, not at the second one, unless
+    // another person has sent them too.
     private static final String FORGET =
             """
             UPDATE file SET uploader_id = NULL, name = IF(width IS NULL, name, ''),
-                unused_since = IF(state = 'REMOVED', NULL, ?), check_at = IF(state = 'REMOVED', NULL, ?)
+                unused_since = IF(state = 'REMOVED' OR shared_until > ?, unused_since, ?),
+                check_at = IF(state = 'REMOVED' OR shared_until > ?, check_at, ?)
             WHERE uploader_id = ?\
             """;
 
@@ -83,9 +90,29 @@ final class FileRows {
                 > 0;
     }
 
-    /** Keeps a file until {@code checkAt} at least. Returns false if it is gone. */
-    static boolean keep(Connection connection, String hash, Instant checkAt) throws SQLException {
-        return Sql.of(KEEP).with(checkAt, hash).update(connection) > 0;
+    /**
+     * Keeps a file until {@code checkAt} at least. Returns false if it is gone.
+     *
+     * @param sharedUntil until when its uploader cannot take it back, if another person sends it
+     */
+    static boolean keep(
+            Connection connection, String hash, UUID senderId, Instant checkAt, Instant sharedUntil)
+            throws SQLException {
+        return Sql.of(KEEP).with(checkAt, senderId, sharedUntil, hash).update(connection) > 0;
+    }
+
+    /** Locks a file, and tells whether it stays for another person who has sent it too. */
+    static boolean lockAndTellIfShared(Connection connection, UUID id, Instant now)
+            throws SQLException {
+        return Sql.of(SHARED_UNTIL)
+                .with(id)
+                .first(
+                        connection,
+                        row -> {
+                            Instant until = Columns.instantOrNull(row, 1);
+                            return until != null && until.isAfter(now);
+                        })
+                .orElse(false);
     }
 
     /** Deletes a file, unless a moderator has removed it. */
@@ -109,7 +136,7 @@ final class FileRows {
 
     /** Removes a person from their files, which are checked at {@code now}. */
     static int forget(Connection connection, UUID personId, Instant now) throws SQLException {
-        return Sql.of(FORGET).with(now, now, personId).update(connection);
+        return Sql.of(FORGET).with(now, now, now, now, personId).update(connection);
     }
 
     static int change(

@@ -76,8 +76,7 @@ class Removals {
             return Optional.of(noSuchFile());
         }
         boolean own = caller.userId().equals(file.uploaderId());
-        if (own && file.state() == FileState.AVAILABLE && isUnused(key)) {
-            primary.transact(connection -> files.delete(connection, file, () -> true));
+        if (own && file.state() == FileState.AVAILABLE && isUnused(key) && files.takeBack(file)) {
             return Optional.empty();
         }
         Optional<Problem> refusal = access.refusesModerationBy(caller, file.spaceId());
@@ -128,6 +127,7 @@ class Removals {
 
     private static Problem inUse() {
         return MediaProblem.FILE_IN_USE.with(
-                "A text, a person or a space uses the file. Remove it there first, or ask a moderator.");
+                "A text, a person or a space uses the file, or another member has just uploaded it too."
+                        + " Remove it there first, or ask a moderator.");
     }
 }

@@ -84,7 +84,8 @@ class Uploads {
         String hash =
                 FileHash.of(spaceId == null ? received.uploaderId() : spaceId, received.path());
         Optional<MediaFile> present = files.find(hash);
-        if (present.isPresent() && (isBanned(present.get()) || files.keep(hash))) {
+        if (present.isPresent()
+                && (isBanned(present.get()) || files.keep(hash, received.uploaderId()))) {
             return present(present.get());
         }
         Optional<Problem> refusal =

@@ -69,6 +69,22 @@ class PersonalDataIT {
         assertThat(data(ada.userId()).getList("files")).isEmpty();
     }
 
+    @Test
+    void aFileThatAnotherMemberHasJustSentTooOutlastsTheAccount() {
+        FakeSpace space = users.aSpace();
+        Uploader ada = new Uploader(space.aMember(1));
+        byte[] picture = SamplePictures.png(40, 40);
+        String shared = ada.keyOf(space.id(), "a.png", picture);
+        String unused = ada.keyOf(space.id(), "b.png", SamplePictures.png(40, 40));
+        new Uploader(space.aMember(1)).sends(space.id(), "c.png", picture).statusCode(200);
+
+        new Events(backing).accountClosed(ada.userId());
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> given().get("/images/" + unused).then().statusCode(404));
+        given().get("/images/" + shared).then().statusCode(200);
+    }
+
     private JsonPath data(UUID personId) {
         return given().header("Dao-Internal-Secret", backing.secrets().value("internal"))
                 .get("/internal/v1/people/{id}/data", personId)

@@ -69,6 +69,22 @@ class RemovalIT {
     }
 
     @Test
+    void aFileThatAnotherMemberHasJustSentTooStays() {
+        new Uploader(space.aMember(1)).sends(space.id(), "b.png", picture).statusCode(200);
+
+        member.removes(key, null).statusCode(409).body("code", equalTo("file-in-use"));
+
+        given().get("/images/" + key).then().statusCode(200);
+    }
+
+    @Test
+    void peopleRemoveAFileThatTheyHaveSentTwice() {
+        member.sends(space.id(), "b.png", picture).statusCode(200);
+
+        member.removes(key, null).statusCode(204);
+    }
+
+    @Test
     void withoutAnAnswerNothingIsRemoved() {
         proposals.files().areAway(true);
         try {
