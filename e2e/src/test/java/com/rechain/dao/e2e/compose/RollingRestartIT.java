@@ -15,7 +15,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** No request fails while the containers of all services are restarted in turn. */
 @Isolated("has the platform to itself")
 class RollingRestartIT {
-    private static final int RATE = 100;
+    // A higher rate takes all of two slow cores, and each start then takes most of a minute.
+    private static final int RATE = 40;
     private static final int MIN_REQUESTS = 10_000;
 
     @Test
