@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Clock;
 import java.util.Base64;
 import java.util.HexFormat;
 
@@ -30,9 +31,11 @@ public class TableDownloads {
     private static final int BUFFER = 32_768;
 
     private final CurrentVertxRequest current;
+    private final Clock clock;
 
-    TableDownloads(CurrentVertxRequest current) {
+    TableDownloads(CurrentVertxRequest current, Clock clock) {
         this.current = current;
+        this.clock = clock;
     }
 
     /**
@@ -63,14 +66,15 @@ public class TableDownloads {
 
     /**
      * A response with the SHA-256 of that file, as a line for {@code sha256sum --check}. It begins
-     * at once, because computing the checksum of a large table takes longer than proxies wait.
+     * at once and gets further spaces before the checksum, which that program skips, because
+     * computing the checksum of a large table takes longer than proxies wait.
      */
     public Response checksum(String name, TableFormat format, TableContent content) {
         StreamingOutput body =
                 output -> {
                     output.write("SHA256 (%s) = ".formatted(format.fileName(name)).getBytes(UTF_8));
                     output.flush();
-                    MessageDigest digest = write(OutputStream.nullOutputStream(), format, content);
+                    MessageDigest digest = write(new KeepAliveSink(output, clock), format, content);
                     output.write(
                             (HexFormat.of().formatHex(digest.digest()) + "\n").getBytes(UTF_8));
                 };
