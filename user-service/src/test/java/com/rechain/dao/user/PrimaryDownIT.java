@@ -63,7 +63,7 @@ class PrimaryDownIT {
             given().get("/.well-known/jwks.json").then().statusCode(200);
         } finally {
             backing.primary().server().start();
-            backing.primary().server().awaitReady(LIMIT);
+            backing.primary().server().awaitReady();
         }
 
         Awaitility.await()

@@ -23,6 +23,11 @@ public interface BackingServer {
     /** Waits until it answers; throws if it ends or the time is up. */
     void awaitReady(Duration limit);
 
+    /** Waits until it answers, long enough for a machine that is busy with other work. */
+    default void awaitReady() {
+        awaitReady(Duration.ofMinutes(5));
+    }
+
     /** Shuts it down. */
     void stop();
 

@@ -10,15 +10,12 @@ import com.rechain.dao.devstack.binaries.Binaries;
 import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.devstack.launch.Progress;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /**
  * The backing servers as child processes with a shared folder. An object for the same folder and
  * ports controls the same servers.
  */
 public final class EmbeddedBacking implements BackingServices {
-    private static final Duration READY_LIMIT = Duration.ofSeconds(60);
-
     private final Secrets secrets;
     private final MariaDb primary;
     private final MariaDb replica;
@@ -108,6 +105,6 @@ public final class EmbeddedBacking implements BackingServices {
 
     private static void startAndAwait(BackingServer server) {
         server.start();
-        server.awaitReady(READY_LIMIT);
+        server.awaitReady();
     }
 }

@@ -71,7 +71,7 @@ class EmbeddedBackingIT {
         replica.kill();
         String text = writeARow();
         replica.start();
-        replica.awaitReady(LIMIT);
+        replica.awaitReady();
 
         assertThat(arrivesAtTheReplica(text)).isTrue();
     }
@@ -83,7 +83,7 @@ class EmbeddedBackingIT {
 
         primary.kill();
         primary.start();
-        primary.awaitReady(LIMIT);
+        primary.awaitReady();
         String after = writeARow();
 
         assertThat(has(backing.primary(), before)).isTrue();
@@ -143,7 +143,7 @@ class EmbeddedBackingIT {
         BackingServer kafka = backing.kafka();
         kafka.kill();
         kafka.start();
-        kafka.awaitReady(LIMIT);
+        kafka.awaitReady();
 
         assertThat(firstMessageOf(topic)).isEqualTo("hello");
     }

@@ -15,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ class MailCatcherIT {
         ProcessServer server = MailCatcher.server(state, ports, Map.of());
         server.start();
         try {
-            server.awaitReady(Duration.ofMinutes(1));
+            server.awaitReady();
 
             send(ports.smtp());
 

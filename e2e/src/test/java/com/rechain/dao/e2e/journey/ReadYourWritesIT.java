@@ -42,7 +42,7 @@ class ReadYourWritesIT {
                     case 2 ->
                             CompletableFuture.runAsync(() -> {
                                 replica.start();
-                                replica.awaitReady(Duration.ofMinutes(5));
+                                replica.awaitReady();
                             });
                     default -> {}
                 }
@@ -56,7 +56,7 @@ class ReadYourWritesIT {
                             ? 0
                             : 1;
         }
-        replica.awaitReady(Duration.ofMinutes(5));
+        replica.awaitReady();
 
         assertThat(stale).isZero();
     }

@@ -44,7 +44,7 @@ class NewRelicAgentIT {
             ProcessServer gateway = gateway(agent(collector, certificate));
             try {
                 gateway.start();
-                gateway.awaitReady(Duration.ofSeconds(120));
+                gateway.awaitReady();
 
                 Invocation connect =
                         Waiting.until(() -> collector.invocations("connect"), all -> !all.isEmpty())

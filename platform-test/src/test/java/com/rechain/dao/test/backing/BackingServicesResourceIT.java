@@ -11,7 +11,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +49,7 @@ class BackingServicesResourceIT {
         backing.redis().kill();
         assertThat(backing.redis().alive()).isFalse();
         backing.redis().start();
-        backing.redis().awaitReady(Duration.ofSeconds(30));
+        backing.redis().awaitReady();
         assertThat(backing.redis().alive()).isTrue();
     }
 

@@ -18,7 +18,6 @@ import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
-import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -65,7 +64,7 @@ class ReadYourWritesIT {
             }
         } finally {
             backing.replica().server().start();
-            backing.replica().server().awaitReady(Duration.ofSeconds(60));
+            backing.replica().server().awaitReady();
         }
         writeAndRead(space, author, ROUNDS);
     }

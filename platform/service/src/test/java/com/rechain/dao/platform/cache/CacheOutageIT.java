@@ -56,7 +56,7 @@ class CacheOutageIT {
             assertThat(thing.get(thing.here, 0, NOW + 20, "never loaded")).isEqualTo("new");
         } finally {
             backing.redis().start();
-            backing.redis().awaitReady(LIMIT);
+            backing.redis().awaitReady();
         }
 
         await().atMost(LIMIT).until(() -> "new".equals(thing.get(thing.there, 0, NOW + 20, "new")));
@@ -98,7 +98,7 @@ class CacheOutageIT {
         data.key(String.class).del(thing.at().value()).await().atMost(LIMIT);
         backing.redis().kill();
         backing.redis().start();
-        backing.redis().awaitReady(LIMIT);
+        backing.redis().awaitReady();
 
         await().atMost(LIMIT).until(() -> "new".equals(thing.get(thing.there, 0, NOW + 1, "new")));
     }

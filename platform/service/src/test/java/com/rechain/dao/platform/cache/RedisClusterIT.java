@@ -92,7 +92,7 @@ class RedisClusterIT {
                 assertThat(two.here.read(key)).isEqualTo(missed);
             } finally {
                 cluster.node(2).start();
-                cluster.node(2).awaitReady(TwoInstances.LIMIT);
+                cluster.node(2).awaitReady();
             }
 
             await().atMost(TwoInstances.LIMIT).until(() -> two.there.read(key) == missed);

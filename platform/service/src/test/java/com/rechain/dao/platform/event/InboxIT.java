@@ -124,7 +124,7 @@ class InboxIT {
             await().during(Duration.ofSeconds(2)).atMost(LIMIT).until(() -> true);
         } finally {
             backing.primary().server().start();
-            backing.primary().server().awaitReady(LIMIT);
+            backing.primary().server().awaitReady();
         }
 
         await().atMost(LIMIT).ignoreExceptions().until(() -> notes.title(note).isPresent());

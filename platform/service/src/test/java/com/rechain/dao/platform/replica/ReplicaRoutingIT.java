@@ -183,7 +183,7 @@ class ReplicaRoutingIT {
 
     private static void restart(BackingServer server) {
         server.start();
-        server.awaitReady(LIMIT);
+        server.awaitReady();
     }
 
     private Response write() {

@@ -290,7 +290,7 @@ class SignInLoadIT {
 
     private void restartRedis() {
         backing.redis().start();
-        backing.redis().awaitReady(Duration.ofSeconds(30));
+        backing.redis().awaitReady();
         List<AttemptLimit> any = List.of(new AttemptLimit("pair:" + UUID.randomUUID(), 1));
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))

@@ -186,7 +186,7 @@ class OutboxIT {
             await().atMost(LIMIT).until(() -> waiting() == 20);
         } finally {
             backing.kafka().start();
-            backing.kafka().awaitReady(LIMIT);
+            backing.kafka().awaitReady();
         }
 
         await().atMost(LIMIT).until(() -> waiting() == 0);

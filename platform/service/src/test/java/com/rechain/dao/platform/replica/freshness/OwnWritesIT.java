@@ -86,7 +86,7 @@ class OwnWritesIT {
             assertThat(status(as(ben), note)).isEqualTo(200);
         } finally {
             backing.redis().start();
-            backing.redis().awaitReady(LIMIT);
+            backing.redis().awaitReady();
         }
         await().atMost(LIMIT).until(() -> anotherInstance().of(ada).certain());
     }
