@@ -1,6 +1,7 @@
 package com.rechain.dao.devstack.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP client for the API, with fixed headers. Immutable and thread-safe. */
@@ -24,6 +26,7 @@ public final class ApiClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Set<Integer> REFUSED_FOR_NOW = Set.of(429, 502, 503, 504);
+    private static final int OUTDATED = 412;
     private static final String KEY = "Idempotency-Key";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -93,6 +96,24 @@ public final class ApiClient {
 
     public Reply delete(String path) {
         return send("DELETE", path, null);
+    }
+
+    /**
+     * Reads a resource and changes that version of it. If {@link #trying} asked for retries, it
+     * begins again after 412: another user was faster, or an attempt without a response was stored.
+     *
+     * @param change makes the body from the resource as it is
+     */
+    public Reply update(String method, String path, Function<JsonNode, Object> change) {
+        for (int n = 1; ; n++) {
+            Reply present = get(path).orFail();
+            Reply reply =
+                    with("If-Match", present.header("ETag"))
+                            .send(method, path, change.apply(present.json()));
+            if (reply.status() != OUTDATED || n >= attempts) {
+                return reply;
+            }
+        }
     }
 
     /**

@@ -65,8 +65,7 @@ final class DemoCommunity {
         upload(script.logo()).ifPresent(key -> change.put("logo", key));
         upload(script.cover()).ifPresent(key -> change.put("cover", key));
         if (!change.isEmpty()) {
-            Reply present = founder().get(path()).orFail();
-            founder().with("If-Match", present.header("ETag")).patch(path(), change).orFail();
+            founder().update("PATCH", path(), _ -> change).orFail();
         }
     }
 
@@ -129,13 +128,13 @@ final class DemoCommunity {
         if (changes.isEmpty()) {
             return;
         }
-        Reply present = founder().get(path() + "/settings").orFail();
-        ObjectNode settings = (ObjectNode) present.json().path("settings");
+        founder().update("PUT", path() + "/settings", now -> changed(now, changes)).orFail();
+    }
+
+    private static ObjectNode changed(JsonNode version, Map<String, Object> changes) {
+        ObjectNode settings = (ObjectNode) version.path("settings");
         changes.forEach(settings::putPOJO);
-        founder()
-                .with("If-Match", present.header("ETag"))
-                .put(path() + "/settings", settings)
-                .orFail();
+        return settings;
     }
 
     private void delegate(Delegation given) {

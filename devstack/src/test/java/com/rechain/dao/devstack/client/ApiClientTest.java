@@ -2,6 +2,7 @@ package com.rechain.dao.devstack.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -78,6 +79,34 @@ class ApiClientTest {
     void doesNotRetryByDefault() {
         assertThat(client().get("/").status()).isEqualTo(503);
         assertThat(requests).hasValue(1);
+    }
+
+    @Test
+    void updatesAgainIfTheFirstAttemptWasStoredButTimedOut() {
+        AtomicInteger version = new AtomicInteger(1);
+        server.createContext("/space", exchange -> answerWithVersions(exchange, version));
+
+        Reply reply = client().trying(3).update("PATCH", "/space", _ -> Map.of());
+
+        assertThat(reply.status()).isEqualTo(200);
+        assertThat(version).hasValue(3);
+    }
+
+    /** Stores changes of the current version, and responds to the first one with 504. */
+    private static void answerWithVersions(HttpExchange exchange, AtomicInteger version)
+            throws IOException {
+        String tag = "\"" + version + "\"";
+        int status = 200;
+        if (exchange.getRequestMethod().equals("PATCH")) {
+            if (!tag.equals(exchange.getRequestHeaders().getFirst("If-Match"))) {
+                status = 412;
+            } else if (version.incrementAndGet() == 2) {
+                status = 504;
+            }
+        }
+        exchange.getResponseHeaders().set("ETag", tag);
+        exchange.sendResponseHeaders(status, -1);
+        exchange.close();
     }
 
     private ApiClient client() {
