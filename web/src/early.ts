@@ -1,3 +1,5 @@
+// This file cannot import others: modules run too late.
+
 // Runs before the first paint: the page must not flash white at night, or turn its direction.
 const root = document.documentElement;
 const theme = localStorage.getItem("theme") ?? "auto";
@@ -20,17 +22,23 @@ const language = wishes.find((wish) => words.some((name) => name.startsWith(`com
 const path = Object.keys(pages).find((one) =>
   new RegExp(`^${one.replace(/:\w+/g, "[^/]+")}/?$`).test(location.pathname),
 );
+
+// The same for what links lead guests to; `api/client.ts` takes the response. Members need a token, and have the files already.
+const first = { "/p/:id": "/api/v1/proposals/", "/s/:slug": "/api/v1/spaces/" }[path ?? ""];
+if (first !== undefined && localStorage.getItem("account") === null) {
+  const address = first + location.pathname.split("/")[2];
+  globalThis.ahead = { address, response: fetch(address, { headers: { Accept: "application/json" } }) };
+  // The app reports it.
+  globalThis.ahead.response.catch(() => {});
+}
+
 const page = pages[path ?? "/not-found"] ?? { words: [], files: [] };
 const needed = [
   ...page.files.map((number) => files[number]),
-  ...["common", "shell", "states", ...page.words].map((area) =>
-    words.find((name) => name.startsWith(`${area}.${language}-`)),
-  ),
+  ...["common", ...page.words].map((area) => words.find((name) => name.startsWith(`${area}.${language}-`))),
 ];
 for (const name of needed) {
   const link = document.createElement("link");
-  // What the page asks the API for must not wait behind them.
-  link.fetchPriority = "low";
   link.rel = "modulepreload";
   link.href = `/assets/${name}.js`;
   document.head.append(link);

@@ -1,5 +1,5 @@
 import "./common";
-import { askEarly } from "./api/use";
+import { askForProposal, askForSpace } from "./shell/first";
 import type { Route } from "./shell/router";
 import { start } from "./shell/start";
 
@@ -33,8 +33,8 @@ const routes: Route[] = [
   {
     path: "/p/:id",
     load: () => import("./pages/proposal"),
-    words: ["proposal", "roles", "rules", "systems"],
-    ask: ({ id = "" }) => askEarly("/api/v1/proposals/{id}", { path: { id } }),
+    words: ["proposal", "roles", "rules"],
+    ask: askForProposal,
   },
   { path: "/p/:id/check", load: () => import("./pages/check"), words: ["ballot", "check"] },
   { path: "/privacy", load: () => import("./pages/privacy"), words: ["legal", "not-found"] },
@@ -43,7 +43,7 @@ const routes: Route[] = [
     path: "/s/:slug",
     load: () => import("./pages/space"),
     words: ["roles", "space"],
-    ask: ({ slug = "" }) => askEarly("/api/v1/spaces/{idOrSlug}", { path: { idOrSlug: slug } }),
+    ask: askForSpace,
   },
   { path: "/s/:slug/begin", load: () => import("./pages/space-begin"), words: ["account", "roles", "space-begin"] },
   { path: "/s/:slug/log", load: () => import("./pages/space-log"), words: ["roles", "space", "space-log"] },
@@ -51,7 +51,7 @@ const routes: Route[] = [
   {
     path: "/s/:slug/rules",
     load: () => import("./pages/space-rules"),
-    words: ["roles", "rules", "space", "space-rules", "systems"],
+    words: ["roles", "rules", "space", "space-rules"],
   },
   { path: "/s/:slug/settings", load: () => import("./pages/manage"), words: ["account", "manage", "roles"] },
   {
@@ -92,7 +92,7 @@ const routes: Route[] = [
   {
     path: "/s/:slug/settings/rules",
     load: () => import("./pages/manage/rules"),
-    words: ["account", "manage", "manage-rules", "roles", "rules", "systems"],
+    words: ["account", "manage", "manage-rules", "roles", "rules"],
   },
   {
     path: "/s/:slug/settings/webhooks",
@@ -111,7 +111,7 @@ const routes: Route[] = [
   {
     path: "/spaces/new",
     load: () => import("./pages/new-space"),
-    words: ["access", "account", "new-space", "rules", "systems"],
+    words: ["access", "account", "new-space", "rules"],
   },
   { path: "/terms", load: () => import("./pages/terms"), words: ["legal", "not-found"] },
   { path: "/u/:handle", load: () => import("./pages/person"), words: ["person", "roles"] },
@@ -123,7 +123,7 @@ if (DEV) {
   routes.push({
     path: "/parts",
     load: () => import("./pages/parts"),
-    words: ["ballot", "editor", "result", "rules", "systems"],
+    words: ["ballot", "editor", "result", "rules"],
   });
 }
 

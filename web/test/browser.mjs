@@ -28,3 +28,17 @@ export function startBrowser() {
     args: [LOCAL_ONLY],
   });
 }
+
+export const PHONE = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true };
+
+/** Gives a page the line that Lighthouse calls slow 4G: 1.6 Mbit/s, and 150 ms for each request. */
+export async function slowDown(page) {
+  const line = await page.context().newCDPSession(page);
+  await line.send("Network.enable");
+  await line.send("Network.emulateNetworkConditions", {
+    offline: false,
+    latency: 150,
+    downloadThroughput: 200_000,
+    uploadThroughput: 90_000,
+  });
+}

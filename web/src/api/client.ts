@@ -114,6 +114,13 @@ async function fetchSignedIn(method: Method, address: string, request: Request, 
 }
 
 function fetchWith(token: string | null, method: Method, address: string, request: Request, key: string | null) {
+  const { ahead } = globalThis;
+  if (ahead?.address === address) {
+    globalThis.ahead = undefined;
+    if (method === "get" && token === null) {
+      return ahead.response;
+    }
+  }
   const headers = new Headers({ Accept: request.isFile ? "*/*" : "application/json" });
   const add = (name: string, value: string | null | undefined) => value && headers.set(name, value);
   add("Authorization", token && `Bearer ${token}`);

@@ -25,12 +25,26 @@ type Get<P extends keyof Paths> = Arguments<Input<"get", P>>;
 const early = new Map<string, Promise<Answer<unknown>>>();
 account.watch(() => early.clear());
 
-/** Asks for what a page will read with `useGet` in a moment. */
-export function askEarly<P extends PathOf<"get"> & keyof Paths>(path: P, ...input: Get<P>): void {
-  const answer = api.get(path, ...input);
-  // The page reports it.
-  answer.catch(() => {});
-  early.set(nameOf(path, input), answer);
+/**
+ * Asks for what a page will read with `useGet` in a moment, so that it is drawn with it. The result is what the page can
+ * show: what was read lately or else the answer, and null if there is none.
+ */
+export async function askEarly<P extends PathOf<"get"> & keyof Paths>(
+  path: P,
+  ...input: Get<P>
+): Promise<Result<"get", P> | null> {
+  const name = nameOf(path, input);
+  const asked = api.get(path, ...input);
+  early.set(name, asked);
+  const kept = asked.then(
+    (answer) => {
+      keep(name, answer);
+      return answer;
+    },
+    // The page reports it.
+    () => null,
+  );
+  return (stored<Result<"get", P>>(name).answer ?? (await kept))?.data ?? null;
 }
 
 /** People who sign in can see more: what was read before is read again. */
@@ -69,7 +83,7 @@ export function useGet<P extends PathOf<"get"> & keyof Paths>(
           return;
         }
         keep(name, answer);
-        show({ name, answer, problem: null });
+        show((old) => (old.answer === answer ? old : { name, answer, problem: null }));
       })
       .catch((problem) => gone.signal.aborted || show((old) => ({ ...fresh(old, name), problem: asProblem(problem) })));
     return () => gone.abort();

@@ -1,5 +1,6 @@
 import type { Schemas } from "../api/types";
 import { Picture } from "../parts/picture/picture";
+import { COVER_SIZES } from "../parts/picture/preload";
 import { FilesOf } from "./files-of";
 
 type Space = Pick<Schemas["Space"], "id" | "visibility" | "logo" | "cover">;
@@ -22,7 +23,7 @@ export function SpaceLook({ space }: { space: Space }) {
       {space.cover && (
         <FilesOf space={space}>
           <div class="cover">
-            <Picture of={space.cover} alt="" sizes="(min-width: 68rem) 66rem, 100vw" />
+            <Picture of={space.cover} alt="" sizes={COVER_SIZES} />
           </div>
         </FilesOf>
       )}

@@ -32,10 +32,10 @@ export interface StepProps {
 const waiting = <Skeleton rows={2} lines={3} />;
 const VIEWS: Record<StepName, ComponentType<StepProps>> = {
   text: TextStep,
-  vote: later(() => import("./write/vote/vote-step"), ["systems"], waiting),
-  time: later(() => import("./write/time/time-step"), ["rules", "systems"], waiting),
-  actions: later(() => import("./write/actions/actions-step"), ["actions", "roles", "rules", "systems"], waiting),
-  check: later(() => import("./write/check/check-step"), ["actions", "roles", "rules", "systems"], waiting),
+  vote: later(() => import("./write/vote/vote-step"), ["rules"], waiting),
+  time: later(() => import("./write/time/time-step"), ["rules"], waiting),
+  actions: later(() => import("./write/actions/actions-step"), ["actions", "roles", "rules"], waiting),
+  check: later(() => import("./write/check/check-step"), ["actions", "roles", "rules"], waiting),
 };
 
 /** A draft, step by step, until it is published. */

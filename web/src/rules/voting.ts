@@ -4,7 +4,6 @@ import { words } from "../words/words";
 import { PRESETS, type Rules } from "./presets";
 
 const text = words<typeof import("../words/rules.en.json")>("rules");
-const systems = words<typeof import("../words/systems.en.json")>("systems");
 
 /** A share such as 1/5, or an amount of weight or people. */
 interface Threshold {
@@ -16,8 +15,7 @@ interface Threshold {
 
 /**
  * How votes are decided, in sentences. `chosen` is what a space or a proposal says; for the rest the defaults hold. A
- * proposal has a voting system too, and begins with how to vote. Pages that use it load the words of `rules`, and those of
- * `systems` for a proposal.
+ * proposal has a voting system too, and begins with how to vote. Pages that use it load the words of `rules`.
  */
 export function votingSentences(chosen: Rules, system?: string): string[] {
   const rules = { ...(chosen.preset && PRESETS[chosen.preset]), ...chosen };
@@ -34,7 +32,7 @@ export function votingSentences(chosen: Rules, system?: string): string[] {
 }
 
 function howToVote(system: string, { method }: Rules): string | null {
-  return systems.find(`${system}.how`, {
+  return text.find(`system.${system}.how`, {
     budget: BigInt(method?.budget ?? 0),
     points: BigInt(method?.most ?? 10),
     count: Number(method?.seats ?? 1),

@@ -10,7 +10,7 @@ import { OfflineNotice } from "./offline";
 import { isMoving, shown } from "./router";
 import { SignIn } from "./sign-in";
 
-const text = words<typeof import("../words/shell.en.json")>("shell");
+const text = words<typeof import("../words/common.en.json")>("common");
 
 /** The whole window: header, the page, footer, and what appears above them. */
 export function App() {
@@ -40,7 +40,10 @@ function Shown() {
     if (page === null) {
       return;
     }
-    scrollTo(0, page.scroll);
+    // Scrolling makes the browser lay out the page at once.
+    if (!isFirst.current || page.scroll > 0) {
+      scrollTo(0, page.scroll);
+    }
     // Screen readers begin at the new page's heading. On the first page they begin by themselves.
     if (!isFirst.current) {
       document.querySelector<HTMLElement>("main h1")?.focus({ preventScroll: true });

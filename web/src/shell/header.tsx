@@ -16,7 +16,7 @@ import { BrandLink } from "./brand";
 import { chooseLanguage } from "./start";
 import { chooseTheme, type Theme, theme } from "./theme";
 
-const text = words<typeof import("../words/shell.en.json")>("shell");
+const text = words<typeof import("../words/common.en.json")>("common");
 
 /** The name of the platform, where to go, and everything about the person. */
 export function Header() {

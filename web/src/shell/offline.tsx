@@ -4,7 +4,7 @@ import { RelativeTime } from "../parts/text/time";
 import { Store, useStore } from "../store";
 import { words } from "../words/words";
 
-const text = words<typeof import("../words/shell.en.json")>("shell");
+const text = words<typeof import("../words/common.en.json")>("common");
 
 const isOnline = new Store(navigator.onLine);
 addEventListener("online", () => isOnline.set(true));

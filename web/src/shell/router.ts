@@ -18,8 +18,8 @@ export interface Route {
   load(): Promise<{ default: ComponentType<PageProps> }>;
   /** The areas of words that the page needs beside the common ones. */
   words: readonly string[];
-  /** Asks for what the page shows first, while its files are loaded. */
-  ask?(params: PageProps["params"]): void;
+  /** Asks for what the page shows first, while its files are loaded. The page waits a moment for it. */
+  ask?(params: PageProps["params"]): Promise<unknown>;
 }
 
 interface Shown extends PageProps {
@@ -36,6 +36,9 @@ export const isMoving = new Store(false);
 
 /** Pages that lead on by themselves, so that no one needs to come back to them. */
 const PASSING = ["/", "/forgot-password", "/signing-in"];
+
+/** How many milliseconds a page waits for what it shows first. Placeholders that stand for less only flicker. */
+const PATIENCE = 200;
 
 let routes: readonly Route[] = [];
 let visits = 0;
@@ -97,9 +100,12 @@ async function show(scroll: number): Promise<void> {
     throw new Error("There is no route /not-found");
   }
   isMoving.set(true);
-  found.route.ask?.(found.params);
+  const asked = found.route.ask?.(found.params);
   try {
     const [{ default: Page }] = await Promise.all([found.route.load(), loadWords(found.route.words, language())]);
+    await Promise.race([asked, pause(PATIENCE)]);
+    // Running the files and drawing the page both take long. Between them, the browser can answer to people.
+    await pause(0);
     if (visit === visits) {
       note({ type: "page", page: found.route.path, at: performance.now() });
       shown.set({ Page, params: found.params, query: new URLSearchParams(search), visit, scroll });
@@ -111,6 +117,10 @@ async function show(scroll: number): Promise<void> {
       isMoving.set(false);
     }
   }
+}
+
+function pause(millis: number): Promise<void> {
+  return new Promise((done) => setTimeout(done, millis));
 }
 
 const RELOADED = "reloaded";

@@ -2,16 +2,12 @@ import { h, render } from "preact";
 import { type Account, account } from "../api/account/session";
 import { askToSignInBy } from "../api/client";
 import { setDraftOwner } from "../parts/form/drafts";
-import { formatter } from "../words/formats";
 import { type Language, language, preferredLanguage, rememberLanguage, setLanguage } from "../words/language";
 import { loadProblems } from "../words/problems";
 import { loadedAreas, loadWords } from "../words/words";
 import { App } from "./app";
 import { type Route, startRouter } from "./router";
 import { askToSignIn } from "./sign-in";
-
-/** What is on every page. */
-const AREAS = ["common", "shell", "states"];
 
 /** Shows the page of the address. */
 export async function start(routes: readonly Route[]): Promise<void> {
@@ -20,14 +16,12 @@ export async function start(routes: readonly Route[]): Promise<void> {
   askToSignInBy(askToSignIn);
   const chosen = preferredLanguage();
   setLanguage(chosen);
-  const loading = Promise.all([loadWords(AREAS, chosen), startRouter(routes)]);
-  // A browser takes long to make the first formatter of dates. Now it only waits for files.
-  formatter("DateTimeFormat");
-  await loading;
+  await Promise.all([loadWords(["common"], chosen), startRouter(routes)]);
   draw();
   setTimeout(() => void loadProblems(), 1000);
   if (!DEV) {
-    void navigator.serviceWorker?.register("/worker.js");
+    // It loads all files of the app, which must not take the line from the first page and its pictures.
+    setTimeout(() => void navigator.serviceWorker?.register("/worker.js"), 3000);
   }
 }
 

@@ -50,8 +50,8 @@ describe("the start page", () => {
   it("offers a first step to people without a space", async () => {
     const page = await open("/", { as: "newcomer" });
 
-    await page.getByText("You belong to no space yet").waitFor();
-    await page.getByRole("link", { name: "Found a space" }).waitFor();
+    await page.getByText("You have not joined a space yet").waitFor();
+    await page.getByRole("link", { name: "Create a space" }).waitFor();
     await expectAccessible(page);
   });
 

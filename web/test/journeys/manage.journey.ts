@@ -245,7 +245,7 @@ it("webhooks are added, paused, removed, and send again what did not arrive", as
   await page.getByRole("heading", { name: "example.org/hook", exact: true }).waitFor();
 
   await button(page, "Pause https://example.org/hook").click();
-  await button(page, "Go on with https://example.org/hook").waitFor();
+  await button(page, "Resume https://example.org/hook").waitFor();
   await button(page, "Remove https://example.org/hook").click();
   await page.getByText("Nothing is sent any more to https://example.org/hook").waitFor();
   await page.getByText("What was sent").first().click();

@@ -59,7 +59,7 @@ describe("my pages", () => {
     ["/s/harbour/settings", "Settings"],
     ["/s/harbour/settings/about", "About the space"],
     ["/s/harbour/vote/give", "Let another member vote for you"],
-    ["/spaces/new", "Found a space"],
+    ["/spaces/new", "Create a space"],
     ["/write", "Write a proposal"],
   ])("ask guests to sign in, and then show the page (%s)", async (path, title) => {
     const page = await open(path);

@@ -38,7 +38,7 @@ describe("notifications", () => {
     await page.getByText("Saved").waitFor();
     await page.getByLabel("For", { exact: true }).selectOption("Harbour Collective");
     await replies.selectOption("At once");
-    await page.getByRole("button", { name: "Like everywhere" }).waitFor();
+    await page.getByRole("button", { name: "Same as all spaces" }).waitFor();
     await page.getByText("Saved").waitFor();
     await expectAccessible(page);
 
@@ -48,7 +48,7 @@ describe("notifications", () => {
     expect(await page.getByLabel("At what time?").inputValue()).toBe("19");
     await page.getByLabel("For", { exact: true }).selectOption("Harbour Collective");
     expect(await replies.inputValue()).toBe("AT_ONCE");
-    await page.getByRole("button", { name: "Like everywhere" }).click();
+    await page.getByRole("button", { name: "Same as all spaces" }).click();
     expect(await replies.inputValue()).toBe("NEVER");
   });
 });

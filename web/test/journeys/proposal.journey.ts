@@ -48,7 +48,7 @@ describe("a proposal", () => {
     await heading(page, "Open the north quay to swimmers in summer");
     await page.getByText("A vote counts only if at least 25% of all votes are cast.").waitFor();
     await page
-      .getByText(/Portugal Time · \d+:\d\d\s[AP]M your time/)
+      .getByText(/Portugal Time · (\w+, \w+ \d+, (\d+, )?)?\d+:\d\d\s[AP]M your time/)
       .first()
       .waitFor();
     await toDiscussion(page);

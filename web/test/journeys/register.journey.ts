@@ -38,7 +38,7 @@ describe("registering", () => {
     await page.getByLabel("Password", { exact: true }).fill(PASSWORD);
     await page.keyboard.press("Enter");
     await page.getByRole("link", { name: "Back to where you were" }).click();
-    await page.getByRole("button", { name: "Found the space" }).waitFor();
+    await page.getByRole("button", { name: "Create the space" }).waitFor();
 
     // Who has an account after all goes there at once.
     const other = await open("/register?next=%2Fs%2Fharbour%2Fvote%2Fgive%3Ftopic%3Dbudget");
@@ -98,7 +98,7 @@ describe("registering", () => {
     await expectAccessible(page);
     await page.getByLabel("E-mail address").fill("ada@example.org");
     await page.keyboard.press("Enter");
-    await page.getByRole("heading", { name: "Look into your mail" }).waitFor();
+    await page.getByRole("heading", { name: "Check your inbox" }).waitFor();
     await expectAccessible(page);
   });
 });

@@ -45,7 +45,7 @@ describe("settings", () => {
       },
     });
     await page.getByRole("button", { name: "Add a passkey" }).click();
-    await page.getByRole("button", { name: "Go on with this device" }).click();
+    await page.getByRole("button", { name: "Continue with this device" }).click();
     await enterPassword(page);
 
     const codes = page.getByRole("dialog", { name: "Your recovery codes" });

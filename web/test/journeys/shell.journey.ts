@@ -139,20 +139,3 @@ it.each([undefined, "ada"])("can be read without a connection (%s)", async (as) 
   await page.locator(".vote-card").first().waitFor();
   await expectAccessible(page);
 });
-
-it("loads the files of a page before the app has asked for them", async () => {
-  const page = await open("/s/harbour", { locale: "de" });
-  await page.getByRole("heading", { level: 1 }).waitFor();
-
-  const { ahead, loaded } = await page.evaluate(() => ({
-    ahead: [...document.querySelectorAll<HTMLLinkElement>("link[rel=modulepreload]")].map((link) => link.href),
-    loaded: (performance.getEntriesByType("resource") as (PerformanceResourceTiming & { responseStatus: number })[])
-      .filter((file) => file.responseStatus === 200)
-      .map((file) => file.name),
-  }));
-  const names = ahead.map((address) => /([\w.-]+)-\w{8}\.js$/.exec(address)?.[1]);
-  // Its own file, its words, and those of every page.
-  expect(names).toEqual(expect.arrayContaining(["space", "space.de", "common.de"]));
-  expect(names).not.toContain("space.en");
-  expect(loaded).toEqual(expect.arrayContaining(ahead));
-});

@@ -22,13 +22,13 @@ describe("a visitor", () => {
     await page.getByRole("button", { name: "budget" }).click();
     await expect.poll(() => page.locator(".vote-card").count()).toBe(1);
     await page.getByRole("combobox", { name: "State" }).selectOption("Rejected");
-    await page.getByText("No proposal fits").waitFor();
+    await page.getByText("No proposals match").waitFor();
     await expectAccessible(page);
 
     // The address says what is shown, so a reload shows the same.
     expect(page.url()).toContain("?label=budget&state=DEFEATED");
     await page.reload();
-    await page.getByText("No proposal fits").waitFor();
+    await page.getByText("No proposals match").waitFor();
     await page.getByRole("button", { name: "Show all" }).click();
     await expect.poll(() => page.locator(".vote-card").count()).toBeGreaterThan(1);
     expect(new URL(page.url()).search).toBe("");
@@ -141,12 +141,12 @@ describe("a founder", () => {
     await page.getByLabel("Name").fill("Harbour!");
     expect(await page.getByRole("textbox", { name: "Address" }).inputValue()).toBe("harbour");
     await expectAccessible(page);
-    await page.getByRole("button", { name: "Found the space" }).click();
+    await page.getByRole("button", { name: "Create the space" }).click();
 
     // The address is taken, and what was typed stays.
     await page.getByRole("link", { name: /Another space has this address/ }).click();
     await page.keyboard.type("-street");
-    await page.getByRole("button", { name: "Found the space" }).click();
+    await page.getByRole("button", { name: "Create the space" }).click();
 
     await title(page, "Harbour! is ready");
     await page.getByRole("button", { name: "Make a link" }).click();

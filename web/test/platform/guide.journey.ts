@@ -27,7 +27,7 @@ it("an organizer founds a space, invites 300 people, and writes the first propos
   await page.getByRole("textbox", { name: "Address" }).fill(`mill-lane-${run}`);
   await page.getByText(/A vote lasts/).waitFor();
   await picture(page, "found-a-space");
-  await button(page, "Found the space").click();
+  await button(page, "Create the space").click();
   await page.getByRole("heading", { name: `${name} is ready` }).waitFor();
 
   await page.getByRole("link", { name: "Invite many people with a list" }).click();

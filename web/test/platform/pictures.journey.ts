@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core";
 import { expect, it } from "vitest";
+import { PHONE, slowDown } from "../browser.mjs";
 import { journeyOnPlatform } from "../journeys/journey";
 
 const { open } = journeyOnPlatform();
@@ -9,7 +10,6 @@ const FIRST = "The crane at the old pier has stood still since May.";
 const REASONS = "Whoever wants to load a boat there has to bring a crane of their own, and pays for the day. ".repeat(
   25,
 );
-const PHONE = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true };
 
 /** Pictures with about as much detail as photographs, drawn by the browser. */
 function photographs(page: Page, names: string[]): Promise<{ name: string; bytes: string }[]> {
@@ -77,14 +77,7 @@ async function visit(path: string): Promise<{ page: Page; log: Log }> {
         log.askedAtFirst = log.asked.length;
       }
     });
-    const line = await page.context().newCDPSession(page);
-    await line.send("Network.enable");
-    await line.send("Network.emulateNetworkConditions", {
-      offline: false,
-      latency: 150,
-      downloadThroughput: 200_000,
-      uploadThroughput: 90_000,
-    });
+    await slowDown(page);
     await page.addInitScript(() => {
       Object.assign(window, { jumped: 0 });
       new PerformanceObserver((list) => {

@@ -144,7 +144,7 @@ it("somebody new registers, confirms the address, founds a space and invites a f
   await page.goto("/spaces/new");
   await page.getByRole("radio", { name: /^Association/ }).check();
   await page.getByLabel("Name").fill(`Choir ${handle}`);
-  await button(page, "Found the space").click();
+  await button(page, "Create the space").click();
   await title(page, `Choir ${handle} is ready`);
   await button(page, "Make a link").click();
   const invitation = page.getByText(/\/register\?invitation=/).first();

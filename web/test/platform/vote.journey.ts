@@ -40,7 +40,7 @@ describe("a member", () => {
   it("signs in and votes by keyboard alone, and everybody who watches sees it at once", async () => {
     const guest = await open("/s/harbour");
     await openVote(guest, QUAY);
-    const standing = guest.locator("section", { has: guest.getByRole("heading", { name: "How it stands" }) });
+    const standing = guest.locator("section", { has: guest.getByRole("heading", { name: "Votes so far" }) });
     await standing.getByText(/have voted/).waitFor();
     const before = await standing.textContent();
 

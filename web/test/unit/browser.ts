@@ -20,8 +20,9 @@ class Channel {
 
 vi.stubGlobal("localStorage", new Memory());
 vi.stubGlobal("BroadcastChannel", Channel);
+vi.stubGlobal("addEventListener", () => {});
 vi.stubGlobal("matchMedia", () => ({ matches: false, addEventListener: () => {} }));
 vi.stubGlobal("navigator", { languages: ["en"], onLine: true });
-vi.stubGlobal("document", { documentElement: { dataset: {} }, getElementById: () => null });
+vi.stubGlobal("document", { documentElement: { dataset: {} }, getElementById: () => null, addEventListener: () => {} });
 
 beforeEach(() => localStorage.clear());

@@ -33,7 +33,7 @@ function areasOf(file: string): string[] {
   ].sort();
 }
 
-const ON_EVERY_PAGE = ["common", "shell", "states"];
+const ON_EVERY_PAGE = ["common"];
 const names = (list: string) => all(list, /"([^"]+)"/g);
 const routes = [
   ...read("main.tsx").matchAll(/path: "([^"]+)",\s+load: \(\) => import\("\.\/([^"]+)"\),\s+words: \[([^\]]*)\]/g),

@@ -63,9 +63,9 @@ it("explains every error that the API can answer to people", () => {
 });
 
 it("writes in the language of the page", async () => {
-  await loadWords(["shell"], "ar");
-  await loadWords(["shell"], "en");
-  const text = words<typeof import("../../src/words/shell.en.json")>("shell");
+  await loadWords(["common"], "ar");
+  await loadWords(["common"], "en");
+  const text = words<typeof import("../../src/words/common.en.json")>("common");
 
   setLanguage("en");
   expect(text("notifications", { count: 1 })).toBe("Notifications: 1 new");

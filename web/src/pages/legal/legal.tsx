@@ -9,13 +9,13 @@ import { words } from "../../words/words";
 import NotFound from "../not-found";
 import { chosen, withoutTitle } from "./text";
 
-const shell = words<typeof import("../../words/shell.en.json")>("shell");
+const common = words<typeof import("../../words/common.en.json")>("common");
 const text = words<typeof import("../../words/legal.en.json")>("legal");
 
 /** A text of the operator, in the reader's language if there is one. */
 export function Legal({ page }: { page: LegalPage }) {
   const found = chosen(brand.texts[page] ?? {}, [language(), ...navigator.languages]);
-  return found ? <Text title={shell(page)} {...found} /> : <NotFound />;
+  return found ? <Text title={common(page)} {...found} /> : <NotFound />;
 }
 
 function Text({ title, address, language: written }: { title: string; address: string; language: string }) {
@@ -26,7 +26,9 @@ function Text({ title, address, language: written }: { title: string; address: s
       <Show of={body} waiting={<Skeleton rows={1} lines={3} />}>
         {(markdown) => (
           <div lang={written || undefined}>
-            <Markdown lines>{withoutTitle(markdown, title)}</Markdown>
+            <Markdown lines level={2}>
+              {withoutTitle(markdown, title)}
+            </Markdown>
           </div>
         )}
       </Show>

@@ -12,7 +12,7 @@ import { Manage } from "./frame";
 const text = words<typeof import("../../words/manage-decisions.en.json")>("manage-decisions");
 const DecisionCard = later(
   () => import("./decisions/card"),
-  ["actions", "proposal", "rules", "systems"],
+  ["actions", "proposal", "rules"],
   <Skeleton rows={1} lines={3} />,
 );
 const STATES = ["QUEUED", "CHALLENGE", "EXECUTED_WITH_ERRORS"] as const;

@@ -8,7 +8,7 @@ import { count } from "../../count/count";
 import { decidedBy } from "../../count/decided-by";
 import { Section } from "../../parts/page/page";
 import { Person } from "../../parts/picture/person";
-import { Delegation } from "../../results/delegation";
+import { Delegation } from "../../results/pictures/delegation";
 import { ResultView } from "../../results/result";
 import { VOTES } from "./votes";
 

@@ -3,7 +3,7 @@ import { Filter } from "../../parts/list/filter";
 import { words } from "../../words/words";
 
 const text = words<typeof import("../../words/space.en.json")>("space");
-const states = words<typeof import("../../words/states.en.json")>("states");
+const common = words<typeof import("../../words/common.en.json")>("common");
 
 type State = Schemas["ProposalState"];
 
@@ -23,7 +23,7 @@ export function StateFilter({ value, onChange }: { value: State | ""; onChange(s
         <optgroup key={group} label={text(`state.${group as keyof typeof GROUPS}`)}>
           {all.map((state) => (
             <option key={state} value={state}>
-              {states(state)}
+              {common(`state.${state}`)}
             </option>
           ))}
         </optgroup>

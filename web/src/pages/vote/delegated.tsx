@@ -5,7 +5,7 @@ import { Chosen } from "../../ballots/chosen";
 import { Show } from "../../parts/loading/loaded";
 import { Skeleton } from "../../parts/loading/skeleton";
 import { Who } from "../../people/who";
-import { Delegation } from "../../results/delegation";
+import { Delegation } from "../../results/pictures/delegation";
 import { words } from "../../words/words";
 import { termsOf } from "./terms";
 

@@ -1,7 +1,7 @@
 import type { Schemas } from "../../api/types";
 import { Fold } from "../../parts/page/fold";
 import { Who } from "../../people/who";
-import { Delegation } from "../../results/delegation";
+import { Delegation } from "../../results/pictures/delegation";
 import { formatNumber } from "../../words/numbers";
 import { words } from "../../words/words";
 

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { words } from "../../words/words";
 import { useAddress } from "../file/file-access";
 import { type Address, addressIn, type Shape, shapeOf, sourcesOf } from "../file/file-key";
+import { sizesInText } from "./preload";
 import { useTurn } from "./turn";
 
 const text = words<typeof import("../../words/common.en.json")>("common");
@@ -63,10 +64,4 @@ function Shaped({ of, alt, sizes, shape }: Props & { shape: Shape }) {
       )}
     </span>
   );
-}
-
-/** As the style sheet has it: texts are 42rem wide, and upright pictures 24rem. */
-function sizesInText({ width, height }: Shape): string {
-  const most = height > width ? 24 : 42;
-  return `(min-width: ${most + 2}rem) ${most}rem, 100vw`;
 }

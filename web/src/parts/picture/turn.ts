@@ -37,7 +37,7 @@ export function useTurn(isKnown: boolean): { frame: RefObject<HTMLSpanElement>; 
 
 function join(one: Drawn): void {
   if (drawn.push(one) === 1) {
-    queueMicrotask(() => {
+    requestAnimationFrame(() => {
       const together = drawn;
       drawn = [];
       beginInTurn(together);

@@ -1,9 +1,9 @@
 import { words } from "../../words/words";
 
-const text = words<typeof import("../../words/states.en.json")>("states");
+const text = words<typeof import("../../words/common.en.json")>("common");
 
 /** The colour of a state. The word always stands beside it. */
-const TONES: Record<keyof typeof import("../../words/states.en.json"), Tone> = {
+const TONES = {
   DRAFT: "quiet",
   SIGNING: "info",
   PENDING: "info",
@@ -23,7 +23,7 @@ const TONES: Record<keyof typeof import("../../words/states.en.json"), Tone> = {
   EXECUTED_WITH_ERRORS: "danger",
   EXPIRED: "quiet",
   CANCELED: "quiet",
-};
+} satisfies Record<string, Tone>;
 
 export type Tone = "quiet" | "info" | "accent" | "good" | "danger";
 
@@ -34,5 +34,5 @@ export function Badge({ tone = "quiet", children }: { tone?: Tone; children: str
 
 /** The state of a proposal or a vote. */
 export function StateBadge({ state }: { state: keyof typeof TONES }) {
-  return <Badge tone={TONES[state]}>{text(state)}</Badge>;
+  return <Badge tone={TONES[state]}>{text(`state.${state}`)}</Badge>;
 }

@@ -6,13 +6,18 @@ import { keyIn } from "../file/file-key";
 import { Picture } from "../picture/picture";
 import { TextFile, TextPicture } from "./text-files";
 
-/**
- * A text by a person, written in Markdown. It becomes elements, never an HTML string. With `lines`, the ends of lines stay,
- * as in addresses.
- */
-export default function Markdown({ children, lines = false }: { children: string; lines?: boolean }) {
+interface Props {
+  children: string;
+  /** Whether the ends of lines stay, as in addresses. */
+  lines?: boolean;
+  /** The level of its highest headings. Most texts stand in a section of a page, which has the first two. */
+  level?: 2 | 3;
+}
+
+/** A text by a person, written in Markdown. It becomes elements, never an HTML string. */
+export default function Markdown({ children, lines = false, level = 3 }: Props) {
   // Elements are drawn each time: what is kept of them would give ids to its parts that others have.
-  const tokens = useMemo(() => tokensOf(children, lines), [children, lines]);
+  const tokens = useMemo(() => tokensOf(children, lines, level), [children, lines, level]);
   return (
     <div class="prose" dir="auto">
       {draw(tokens)}
@@ -21,17 +26,17 @@ export default function Markdown({ children, lines = false }: { children: string
 }
 
 export function toElements(text: string, lines = false): ComponentChildren[] {
-  return draw(tokensOf(text, lines));
+  return draw(tokensOf(text, lines, 3));
 }
 
-function tokensOf(text: string, lines: boolean): Token[] {
+function tokensOf(text: string, lines: boolean, level: number): Token[] {
   const tokens = lexer(text, { gfm: true, breaks: lines });
-  nest(tokens);
+  nest(tokens, level);
   return tokens;
 }
 
-/** The page has the first two levels. People skip some of the others, which confuses those who jump between headings. */
-function nest(tokens: readonly Token[]): void {
+/** People skip levels, which confuses those who jump between headings. */
+function nest(tokens: readonly Token[], highest: number): void {
   const above: number[] = [];
   for (const token of tokens as MarkedToken[]) {
     if (token.type === "heading") {
@@ -39,7 +44,7 @@ function nest(tokens: readonly Token[]): void {
         above.pop();
       }
       above.push(token.depth);
-      token.depth = above.length + 2;
+      token.depth = highest + above.length - 1;
     }
   }
 }

@@ -33,8 +33,12 @@ export function Time({ at, zone }: { at: string; zone?: string | null }) {
 export function RelativeTime({ at }: { at: string }) {
   const date = new Date(at);
   const now = useNow(at);
+  // Only when people point at it: a phone takes a tenth of a second to write its first date.
+  const addTooltip = ({ currentTarget }: { currentTarget: HTMLElement }) => {
+    currentTarget.title = formatTime(date);
+  };
   return (
-    <time dateTime={at} title={formatTime(date)}>
+    <time dateTime={at} onPointerEnter={addTooltip}>
       {formatRelative(date, now)}
     </time>
   );

@@ -4,7 +4,7 @@ import { count } from "../../../src/count/count";
 import { decidedBy } from "../../../src/count/decided-by";
 import { completeRules } from "../../../src/count/defaults";
 import { VOTES } from "../../../src/pages/parts/votes";
-import { flowsOf } from "../../../src/results/flows";
+import { flowsOf } from "../../../src/results/pictures/flows";
 import { sentenceOf } from "../../../src/results/sentence";
 import { ofResult, partOf, wholeOf } from "../../../src/results/shown";
 import { LANGUAGES, type Language, setLanguage } from "../../../src/words/language";

@@ -6,9 +6,7 @@ import { LANGUAGES, type Language, setLanguage } from "../../../src/words/langua
 import { loadWords } from "../../../src/words/words";
 
 beforeAll(async () => {
-  await Promise.all(
-    (Object.keys(LANGUAGES) as Language[]).map((language) => loadWords(["roles", "rules", "systems"], language)),
-  );
+  await Promise.all((Object.keys(LANGUAGES) as Language[]).map((language) => loadWords(["roles", "rules"], language)));
 });
 
 type Settings = Parameters<typeof spaceRules>[1];

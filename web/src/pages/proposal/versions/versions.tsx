@@ -13,7 +13,7 @@ import { actionInWords } from "../actions/action-text";
 import { Changes } from "./changes";
 
 const text = words<typeof import("../../../words/versions.en.json")>("versions");
-const systems = words<typeof import("../../../words/systems.en.json")>("systems");
+const rules = words<typeof import("../../../words/rules.en.json")>("rules");
 
 type Version = Schemas["ProposalVersion"];
 type Zone = string | null | undefined;
@@ -91,7 +91,7 @@ function sides(content: Schemas["ProposalWording"], zone: Zone) {
   return [
     ["title", content.title],
     ["body", content.body],
-    ["system", systems.find(content.system) ?? content.system],
+    ["system", rules.find(`system.${content.system}`) ?? content.system],
     ["choices", content.choices.map(choiceName).join("\n")],
     ["labels", content.labels.join(", ")],
     ["starts", time(content.startsAt)],

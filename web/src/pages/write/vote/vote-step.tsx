@@ -14,7 +14,7 @@ import { readAmount } from "./amount";
 import { OptionFields, type Options, optionFlaws } from "./option-fields";
 
 const text = words<typeof import("../../../words/write.en.json")>("write");
-const ways = words<typeof import("../../../words/systems.en.json")>("systems");
+const ways = words<typeof import("../../../words/rules.en.json")>("rules");
 
 interface Way extends Options {
   system: System;
@@ -39,7 +39,7 @@ export default function VoteStep({ open, settings }: StepProps) {
       onChoose={(system) => change({ ...value, system: system as System })}
       options={systems.map((system) => ({
         value: system,
-        label: ways(system),
+        label: ways(`system.${system}`),
         hint: text(`example.${system}`),
       }))}
     />

@@ -1,5 +1,5 @@
-import { greatest, Ratio, sum } from "../count/ratio";
-import type { Round } from "../count/systems/rounds";
+import { greatest, Ratio, sum } from "../../count/ratio";
+import type { Round } from "../../count/systems/rounds";
 
 /** More lanes cannot be told apart. The weakest options share the last one. */
 const MOST_LANES = 8;

@@ -1,9 +1,9 @@
 import type { ComponentChildren, ComponentType } from "preact";
-import type { Schemas } from "../api/types";
-import { words } from "../words/words";
+import type { Schemas } from "../../api/types";
+import { words } from "../../words/words";
 import { isMirrored } from "./side";
 
-const text = words<typeof import("../words/result.en.json")>("result");
+const text = words<typeof import("../../words/result.en.json")>("result");
 
 interface Props {
   /** Who may vote with the weight of others. */

@@ -1,12 +1,12 @@
 import { useId, useState } from "preact/hooks";
-import type { Result, Rules } from "../count/ballots";
-import { compareVictories, over, type Pairs, pathBetween, strongestPaths } from "../count/systems/pairs";
-import { Icon } from "../parts/picture/icon";
-import { formatNumber } from "../words/numbers";
-import { words } from "../words/words";
+import type { Result, Rules } from "../../count/ballots";
+import { compareVictories, over, type Pairs, pathBetween, strongestPaths } from "../../count/systems/pairs";
+import { Icon } from "../../parts/picture/icon";
+import { formatNumber } from "../../words/numbers";
+import { words } from "../../words/words";
 import { across, percent } from "./side";
 
-const text = words<typeof import("../words/result.en.json")>("result");
+const text = words<typeof import("../../words/result.en.json")>("result");
 
 /** Each option against each other. Choosing two shows their duel, and how one beats the other by way of others. */
 export function Duels({ result, rules }: { result: Result; rules: Rules }) {

@@ -1,13 +1,13 @@
-import type { Result, Rules } from "../count/ballots";
-import { Ratio } from "../count/ratio";
-import { formatNumber } from "../words/numbers";
-import { words } from "../words/words";
-import { formatScore } from "./numbers";
-import { partOf } from "./shown";
+import type { Result, Rules } from "../../count/ballots";
+import { Ratio } from "../../count/ratio";
+import { formatNumber } from "../../words/numbers";
+import { words } from "../../words/words";
+import { formatScore } from "../numbers";
+import { partOf } from "../shown";
+import { Sign } from "../sign";
 import { across, percent } from "./side";
-import { Sign } from "./sign";
 
-const text = words<typeof import("../words/result.en.json")>("result");
+const text = words<typeof import("../../words/result.en.json")>("result");
 
 /** The money fills up, the most wanted first. What did not fit says why. */
 export function Spending({ result, rules }: { result: Result; rules: Rules }) {

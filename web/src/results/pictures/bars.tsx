@@ -1,12 +1,12 @@
-import { Ratio } from "../count/ratio";
-import { words } from "../words/words";
-import { formatPart, formatScore } from "./numbers";
-import type { Score, Shown } from "./shown";
-import { partOf, wholeOf } from "./shown";
+import { Ratio } from "../../count/ratio";
+import { words } from "../../words/words";
+import { formatPart, formatScore } from "../numbers";
+import type { Score, Shown } from "../shown";
+import { partOf, wholeOf } from "../shown";
+import { Sign } from "../sign";
 import { across, percent } from "./side";
-import { Sign } from "./sign";
 
-const text = words<typeof import("../words/result.en.json")>("result");
+const text = words<typeof import("../../words/result.en.json")>("result");
 /** More bars say less. The table below has all options. */
 const MOST = 12;
 

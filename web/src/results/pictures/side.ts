@@ -1,4 +1,4 @@
-import { language } from "../words/language";
+import { language } from "../../words/language";
 
 /** Whether pictures begin on the right. */
 export const isMirrored = () => language() === "ar";

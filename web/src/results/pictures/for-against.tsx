@@ -1,11 +1,11 @@
-import { Ratio } from "../count/ratio";
-import { words } from "../words/words";
-import { formatPart, formatScore } from "./numbers";
-import { partOf, type Shown, type Threshold } from "./shown";
+import { Ratio } from "../../count/ratio";
+import { words } from "../../words/words";
+import { formatPart, formatScore } from "../numbers";
+import { partOf, type Shown, type Threshold } from "../shown";
+import { Sign, type Tone } from "../sign";
 import { across, percent } from "./side";
-import { Sign, type Tone } from "./sign";
 
-const text = words<typeof import("../words/result.en.json")>("result");
+const text = words<typeof import("../../words/result.en.json")>("result");
 
 /** By the numbers of the options. The legend has a sign for each, beside the colour. */
 const TONES: readonly Tone[] = ["for", "against", "abstain", "veto"];

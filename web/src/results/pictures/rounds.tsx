@@ -1,14 +1,14 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Result } from "../count/ballots";
-import { Ratio } from "../count/ratio";
-import { Icon } from "../parts/picture/icon";
-import { formatNumber } from "../words/numbers";
-import { words } from "../words/words";
+import type { Result } from "../../count/ballots";
+import { Ratio } from "../../count/ratio";
+import { Icon } from "../../parts/picture/icon";
+import { formatNumber } from "../../words/numbers";
+import { words } from "../../words/words";
+import { formatScore } from "../numbers";
 import { type Flow, flowsOf, type Lane } from "./flows";
-import { formatScore } from "./numbers";
 import { isMirrored } from "./side";
 
-const text = words<typeof import("../words/result.en.json")>("result");
+const text = words<typeof import("../../words/result.en.json")>("result");
 
 const HEAD = 26;
 const NAME = 34;

@@ -1,0 +1,22 @@
+import { type Shape, shapeOf, sourcesOf } from "../file/file-key";
+
+/** How wide the cover of a space is, as `sizes` of `img`. */
+export const COVER_SIZES = "(min-width: 68rem) 66rem, 100vw";
+
+/** As the style sheet has it: texts are 42rem wide, and upright pictures 24rem. */
+export function sizesInText({ width, height }: Shape): string {
+  const most = height > width ? 24 : 42;
+  return `(min-width: ${most + 2}rem) ${most}rem, 100vw`;
+}
+
+/** Loads a public picture before its page is drawn, in the width that `<Picture>` will ask for. */
+export function preloadPicture(key: string | null | undefined, sizes?: string): void {
+  const shape = key && shapeOf(key);
+  if (shape) {
+    Object.assign(new Image(), {
+      fetchPriority: "high",
+      sizes: sizes ?? sizesInText(shape),
+      srcset: sourcesOf({ path: `/images/${key}`, query: "" }, shape),
+    });
+  }
+}
