@@ -14,9 +14,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class NativeLibrary {
     private final Linker linker = Linker.nativeLinker();
     private final SymbolLookup symbols;
-    private final Map<String, MethodHandle> handles = new HashMap<>();
+    private final Map<String, MethodHandle> handles = new ConcurrentHashMap<>();
 
     private NativeLibrary(SymbolLookup symbols) {
         this.symbols = symbols;

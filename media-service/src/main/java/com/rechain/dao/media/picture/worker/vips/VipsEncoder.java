@@ -9,12 +9,17 @@ import com.rechain.dao.media.picture.FileType;
 import com.rechain.dao.media.picture.PictureWidth;
 import com.rechain.dao.media.picture.worker.encoder.AverageColour;
 import com.rechain.dao.media.picture.worker.encoder.Encoder;
+import com.rechain.dao.media.picture.worker.encoder.RefusedException;
 import com.rechain.dao.media.picture.worker.encoder.Target;
 import com.rechain.dao.media.picture.worker.system.NativeLibrary;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 
 /** Encodes pictures with libvips 8.13 or newer. */
 public final class VipsEncoder implements Encoder {
@@ -27,6 +32,8 @@ public final class VipsEncoder implements Encoder {
 
     private final NativeLibrary vips;
     private final VipsDecoder decoder;
+    private final Executor secondThread =
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
 
     /** Loads libvips. Throws {@link IllegalArgumentException} if it is missing or too old. */
     public VipsEncoder() {
@@ -42,7 +49,7 @@ public final class VipsEncoder implements Encoder {
                 vips.run("vips_operation_block_set", arena.allocateFrom(loader), 0);
             }
         }
-        // There are several processes. One thread each keeps the others' time short.
+        // There are several processes. Few threads in each keep the others' time short.
         vips.run("vips_concurrency_set", 1);
         vips.run("vips_cache_set_max", 0);
     }
@@ -58,31 +65,58 @@ public final class VipsEncoder implements Encoder {
             MemorySegment file = arena.allocateFrom(JAVA_BYTE, received);
             Target whole = decoder.size(file);
             List<Integer> widths = PictureWidth.of(whole.width()).reversed();
-            List<Variant> variants = new ArrayList<>();
-            String colour = "";
-            VipsImage picture = decoder.decode(file, type, whole, whole.shrunk(widths.getFirst()));
-            try {
-                for (int width : widths) {
-                    VipsImage smaller = VipsDecoder.resize(picture, whole.shrunk(width));
-                    picture.close();
-                    picture = smaller;
-                    colour = encode(picture, width, variants);
-                }
-            } finally {
-                picture.close();
+            try (VipsImage picture =
+                    decoder.decode(file, type, whole, whole.shrunk(widths.getFirst()))) {
+                return encode(picture, whole, widths);
             }
-            return new EncodedPicture(whole.width(), whole.height(), colour, variants);
         }
     }
 
-    /** Adds the variants of a width, and returns the average colour. */
-    private static String encode(VipsImage picture, int width, List<Variant> variants) {
-        byte[] webp = picture.save("vips_webpsave_buffer", WEBP_QUALITY, "effort", WEBP_EFFORT);
-        try (VipsImage flat = picture.hasAlpha() ? picture.onWhite() : picture.inMemory()) {
-            byte[] jpeg = flat.save("vips_jpegsave_buffer", JPEG_QUALITY, "optimize_coding", 1);
-            variants.add(new Variant(width, Format.WEBP, PlainWebp.of(webp)));
-            variants.add(new Variant(width, Format.JPEG, jpeg));
+    /** The largest WebP takes as long as the five other files, so it has a thread of its own. */
+    private EncodedPicture encode(VipsImage largest, Target whole, List<Integer> widths) {
+        int most = widths.getFirst();
+        VipsImage picture = largest.inMemory();
+        CompletableFuture<Variant> slowest =
+                CompletableFuture.supplyAsync(() -> webp(largest, most), secondThread);
+        try {
+            List<Variant> variants = new ArrayList<>(List.of(jpeg(picture, most)));
+            for (int width : widths.subList(1, widths.size())) {
+                VipsImage smaller = VipsDecoder.resize(picture, whole.shrunk(width));
+                picture.close();
+                picture = smaller;
+                variants.add(webp(picture, width));
+                variants.add(jpeg(picture, width));
+            }
+            variants.addFirst(slowest.join());
+            return new EncodedPicture(whole.width(), whole.height(), colour(picture), variants);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RefusedException refused ? refused : e;
+        } finally {
+            picture.close();
+            // The caller frees the pixels that it reads.
+            slowest.exceptionally(_ -> null).join();
+        }
+    }
+
+    private static Variant webp(VipsImage picture, int width) {
+        byte[] file = picture.save("vips_webpsave_buffer", WEBP_QUALITY, "effort", WEBP_EFFORT);
+        return new Variant(width, Format.WEBP, PlainWebp.of(file));
+    }
+
+    private static Variant jpeg(VipsImage picture, int width) {
+        try (VipsImage flat = opaque(picture)) {
+            byte[] file = flat.save("vips_jpegsave_buffer", JPEG_QUALITY, "optimize_coding", 1);
+            return new Variant(width, Format.JPEG, file);
+        }
+    }
+
+    private static String colour(VipsImage picture) {
+        try (VipsImage flat = opaque(picture)) {
             return AverageColour.of(flat.pixels());
         }
+    }
+
+    private static VipsImage opaque(VipsImage picture) {
+        return picture.hasAlpha() ? picture.onWhite() : picture.inMemory();
     }
 }
