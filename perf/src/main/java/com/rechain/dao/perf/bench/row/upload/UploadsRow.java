@@ -40,11 +40,12 @@ public final class UploadsRow implements Row {
     private static final double ORIGINAL_RATE = 0.5;
     // Twice as many as media-service decodes at the same time.
     private static final int UPLOADERS = 4;
-    private static final int VOTE_RATE = 1_000;
+    // Slow machines hold it too, and have time left for pictures.
+    private static final int VOTE_RATE = 250;
     private static final Duration LOAD_TIME = Duration.ofSeconds(20);
     private static final Duration WARM_UP = Duration.ofSeconds(10);
     // Start slowly: a cold service would be overloaded at once.
-    private static final int[] COLD = {300, 600};
+    private static final int[] COLD = {50, 150};
 
     @Override
     public RowDeclaration declaration() {
@@ -57,7 +58,7 @@ public final class UploadsRow implements Row {
                 "ImageMagick, which makes the same six files of the same pictures; for votes, the"
                         + " same votes without uploads",
                 "Open loop, so slow that each picture has the machine to itself: 30 pictures at"
-                        + " 1/s and 30 originals at 0.5/s, so p99 is the slowest one. Then 1,000"
+                        + " 1/s and 30 originals at 0.5/s, so p99 is the slowest one. Then 250"
                         + " changed ballots a second for 20 s, alone and while 4 people upload"
                         + " pictures from the web app without a pause: twice as many as"
                         + " media-service decodes at the same time.",
