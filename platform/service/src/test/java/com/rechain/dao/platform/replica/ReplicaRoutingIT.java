@@ -17,16 +17,20 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.QuarkusTestProfile;
+import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
+@TestProfile(ReplicaRoutingIT.ProductionLimits.class)
 @WithTestResource(
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "voting"))
@@ -39,6 +43,14 @@ class ReplicaRoutingIT {
     BackingServices backing;
     @Inject HeartbeatMonitor monitor;
     @Inject MeterRegistry metrics;
+
+    /** Waits for a connection no longer than production does. */
+    public static class ProductionLimits implements QuarkusTestProfile {
+        @Override
+        public Map<String, String> getConfigOverrides() {
+            return Map.of("DAO_DB_ACQUISITION_TIMEOUT", "800ms");
+        }
+    }
 
     @BeforeEach
     void waitForTheReplica() {

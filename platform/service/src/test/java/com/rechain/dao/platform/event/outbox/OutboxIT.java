@@ -31,12 +31,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -113,10 +115,12 @@ class OutboxIT {
                 Rival second = new Rival(config)) {
             threads.submit(first);
             threads.submit(second);
+            List<Future<?>> writers = new ArrayList<>();
             for (UUID aggregate : aggregates) {
-                threads.submit(() ->
-                        IntStream.range(0, 50)
-                                .forEach(n -> append(aggregate, "note.counted.v1", n)));
+                writers.add(threads.submit(() -> count(aggregate, 50)));
+            }
+            for (Future<?> writer : writers) {
+                writer.get();
             }
             await().atMost(LIMIT).until(() -> waiting() == 0 && appended(aggregates) >= 400);
             first.close();
@@ -180,9 +184,11 @@ class OutboxIT {
     @Test
     void whileTheBrokerIsDownEventsWaitAndAreThenSentInOrder() {
         UUID aggregate = Ids.next();
+        // Events of other tests would wait too.
+        await().atMost(LIMIT).until(() -> waiting() == 0);
         backing.kafka().kill();
         try {
-            IntStream.range(0, 20).forEach(n -> append(aggregate, "note.counted.v1", n));
+            count(aggregate, 20);
             await().atMost(LIMIT).until(() -> waiting() == 20);
         } finally {
             backing.kafka().start();
@@ -194,6 +200,10 @@ class OutboxIT {
         List<String> sent = payloads(new KafkaProbe(backing), List.of(aggregate)).get(aggregate);
         assertThat(sent.stream().distinct().toList())
                 .isEqualTo(IntStream.range(0, 20).mapToObj(String::valueOf).toList());
+    }
+
+    private void count(UUID aggregate, int events) {
+        IntStream.range(0, events).forEach(n -> append(aggregate, "note.counted.v1", n));
     }
 
     private void append(UUID aggregate, String type, Object payload) {
