@@ -4,6 +4,8 @@ import static com.rechain.dao.media.picture.TestPictures.ascii;
 import static com.rechain.dao.media.picture.TestPictures.chunk;
 import static com.rechain.dao.media.picture.TestPictures.join;
 
+import java.awt.color.ColorSpace;
+import java.awt.color.ICC_Profile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +27,11 @@ public final class TestProfiles {
     /** The profile of most phones. */
     public static byte[] displayP3() {
         return TestPictures.resource("display-p3.icc");
+    }
+
+    /** A profile that changes nothing, as browsers write one. */
+    public static byte[] srgb() {
+        return ICC_Profile.getInstance(ColorSpace.CS_sRGB).getData();
     }
 
     /** A profile for grey pictures, whose values are as bright as they are large. */

@@ -42,7 +42,7 @@ final class VipsDecoder {
         picture = then(picture, VipsDecoder::eightBits);
         picture = then(picture, opened -> resize(opened, lying));
         picture = then(picture, opened -> described(opened, file, type));
-        picture = then(picture, VipsDecoder::toSrgb);
+        picture = then(picture, this::toSrgb);
         picture = inMemory(then(picture, VipsImage::upright));
         picture.removeMetadata();
         return picture;
@@ -88,11 +88,11 @@ final class VipsDecoder {
                 .orElseGet(picture::inMemory);
     }
 
-    private static VipsImage toSrgb(VipsImage picture) {
+    private VipsImage toSrgb(VipsImage picture) {
         if (picture.colourSpace() == ColourSpace.CMYK) {
             return inMemory(picture.convertedToSrgb("cmyk"));
         }
-        if (picture.hasProfile()) {
+        if (picture.hasProfile() && !SrgbProfile.is(vips, picture.profile())) {
             try {
                 VipsImage converted = inMemory(picture.convertedToSrgb("srgb"));
                 if (converted.bands() == (picture.hasAlpha() ? 4 : 3)) {
@@ -104,7 +104,7 @@ final class VipsDecoder {
                 // A broken profile. Browsers ignore it too.
             }
         }
-        return inMemory(picture.in(ColourSpace.SRGB));
+        return picture.in(ColourSpace.SRGB);
     }
 
     private static VipsImage inMemory(VipsImage picture) {

@@ -23,12 +23,21 @@ import java.util.concurrent.Executors;
 
 /** Encodes pictures with libvips 8.13 or newer. */
 public final class VipsEncoder implements Encoder {
-    private static final String LIBRARY = "libvips.so.42";
+    static final String LIBRARY = "libvips.so.42";
     private static final List<String> LOADERS =
             List.of("VipsForeignLoadJpeg", "VipsForeignLoadPng", "VipsForeignLoadWebp");
     private static final int WEBP_QUALITY = 78;
     private static final int WEBP_EFFORT = 2;
     private static final int JPEG_QUALITY = 78;
+
+    /**
+     * For large pictures with much detail, such as foliage. They take longest, and more effort
+     * makes them hardly smaller (ADR 0057).
+     */
+    private static final int DETAILED_EFFORT = 1;
+
+    private static final long LARGE_PIXELS = 1_000_000;
+    private static final double DETAILED_BITS_PER_PIXEL = 1.5;
 
     private final NativeLibrary vips;
     private final VipsDecoder decoder;
@@ -72,23 +81,23 @@ public final class VipsEncoder implements Encoder {
         }
     }
 
-    /** The largest WebP takes as long as the five other files, so it has a thread of its own. */
+    /** The largest width takes as long as the two others, so it has a thread of its own. */
     private EncodedPicture encode(VipsImage largest, Target whole, List<Integer> widths) {
-        int most = widths.getFirst();
         VipsImage picture = largest.inMemory();
-        CompletableFuture<Variant> slowest =
-                CompletableFuture.supplyAsync(() -> webp(largest, most), secondThread);
+        CompletableFuture<List<Variant>> slowest =
+                CompletableFuture.supplyAsync(
+                        () -> variants(largest, widths.getFirst()), secondThread);
         try {
-            List<Variant> variants = new ArrayList<>(List.of(jpeg(picture, most)));
+            List<Variant> variants = new ArrayList<>();
             for (int width : widths.subList(1, widths.size())) {
                 VipsImage smaller = VipsDecoder.resize(picture, whole.shrunk(width));
                 picture.close();
                 picture = smaller;
-                variants.add(webp(picture, width));
-                variants.add(jpeg(picture, width));
+                variants.addAll(variants(picture, width));
             }
-            variants.addFirst(slowest.join());
-            return new EncodedPicture(whole.width(), whole.height(), colour(picture), variants);
+            String colour = colour(picture);
+            variants.addAll(0, slowest.join());
+            return new EncodedPicture(whole.width(), whole.height(), colour, variants);
         } catch (CompletionException e) {
             throw e.getCause() instanceof RefusedException refused ? refused : e;
         } finally {
@@ -98,8 +107,20 @@ public final class VipsEncoder implements Encoder {
         }
     }
 
-    private static Variant webp(VipsImage picture, int width) {
-        byte[] file = picture.save("vips_webpsave_buffer", WEBP_QUALITY, "effort", WEBP_EFFORT);
+    private static List<Variant> variants(VipsImage picture, int width) {
+        Variant jpeg = jpeg(picture, width);
+        int effort = webpEffort((long) picture.width() * picture.height(), jpeg.bytes().length);
+        return List.of(webp(picture, width, effort), jpeg);
+    }
+
+    /** The size of the JPEG tells how much detail a picture has. */
+    static int webpEffort(long pixels, int jpegBytes) {
+        boolean isDetailed = (double) Byte.SIZE * jpegBytes / pixels >= DETAILED_BITS_PER_PIXEL;
+        return isDetailed && pixels >= LARGE_PIXELS ? DETAILED_EFFORT : WEBP_EFFORT;
+    }
+
+    private static Variant webp(VipsImage picture, int width, int effort) {
+        byte[] file = picture.save("vips_webpsave_buffer", WEBP_QUALITY, "effort", effort);
         return new Variant(width, Format.WEBP, PlainWebp.of(file));
     }
 

@@ -41,6 +41,15 @@ final class VipsImage implements AutoCloseable {
         }
     }
 
+    /** One row of pixels, each of them red, green and blue. */
+    static VipsImage row(NativeLibrary vips, byte[] values) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, values);
+            Object[] arguments = {bytes, bytes.byteSize(), values.length / 3, 1, 3, UNSIGNED_BYTES};
+            return image(vips, vips.address("vips_image_new_from_memory_copy", 6, arguments));
+        }
+    }
+
     int width() {
         return vips.call("vips_image_get_width", 1, image);
     }
@@ -67,6 +76,17 @@ final class VipsImage implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(PROFILE);
             return vips.address("vips_image_get_typeof", 2, image, name).address() != 0;
+        }
+    }
+
+    /** Only if it {@link #hasProfile}. */
+    byte[] profile() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocateFrom(PROFILE);
+            MemorySegment bytes = arena.allocate(ADDRESS);
+            MemorySegment length = arena.allocate(JAVA_LONG);
+            check(vips, vips.call("vips_image_get_blob", 4, image, name, bytes, length));
+            return bytes.get(ADDRESS, 0).reinterpret(length.get(JAVA_LONG, 0)).toArray(JAVA_BYTE);
         }
     }
 

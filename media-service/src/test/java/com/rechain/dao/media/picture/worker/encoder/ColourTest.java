@@ -65,6 +65,7 @@ public abstract class ColourTest {
         Arrays.fill(broken, 200, broken.length, (byte) 0x55);
         byte[] bomb = new byte[64 << 20];
         return Stream.of(
+                arguments("the profile of sRGB", TestProfiles.inJpeg(TestProfiles.srgb(), JPEG)),
                 arguments("a broken profile in a JPEG", TestProfiles.inJpeg(broken, JPEG)),
                 arguments("a broken profile in a PNG", TestProfiles.inPng(broken, PNG)),
                 arguments("a broken profile in a WebP", TestProfiles.inWebp(broken, WEBP)),
