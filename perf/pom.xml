@@ -77,12 +77,6 @@
             <artifactId>HdrHistogram</artifactId>
         </dependency>
         <dependency>
-            <!-- Encodes WebP, as the browsers of people who upload do. -->
-            <groupId>org.sejda.imageio</groupId>
-            <artifactId>webp-imageio</artifactId>
-            <scope>runtime</scope>
-        </dependency>
-        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>

@@ -37,6 +37,23 @@ function give(page: Page, type: "paste" | "drop", buffer: Buffer) {
   );
 }
 
+/** A JPEG with much detail, as a camera or a messenger writes it. */
+async function photograph(page: Page, width: number, height: number, quality: number): Promise<Buffer> {
+  const address = await page.evaluate(
+    (wanted) => {
+      const canvas = Object.assign(document.createElement("canvas"), { width: wanted.width, height: wanted.height });
+      const pen = canvas.getContext("2d") as CanvasRenderingContext2D;
+      for (let spot = 0; spot < 3000; spot++) {
+        pen.fillStyle = `hsl(${(spot * 7) % 360} 40% ${20 + (spot % 60)}% / 60%)`;
+        pen.fillRect((spot * 397) % wanted.width, (spot * 211) % wanted.height, 20 + (spot % 90), 10 + (spot % 70));
+      }
+      return canvas.toDataURL("image/jpeg", wanted.quality);
+    },
+    { width, height, quality },
+  );
+  return Buffer.from(address.slice(address.indexOf(",") + 1), "base64");
+}
+
 describe("an author", () => {
   it("puts pictures into the text, small and described", async () => {
     const page = await open("/write?space=harbour", { as: "ada" });
@@ -60,6 +77,24 @@ describe("an author", () => {
     await page.getByRole("button", { name: "Preview" }).click();
     await page.getByRole("img", { name: "The crane, with rust on its arm" }).waitFor();
     await expectAccessible(page);
+  });
+
+  it.each([
+    { from: "a camera", width: 3000, height: 2000, quality: 0.95, type: "image/jpeg", size: "2048x1365" },
+    // Another JPEG would have to be worse to be smaller.
+    { from: "a messenger", width: 900, height: 600, quality: 0.7, type: "image/webp", size: "900x600" },
+  ])("sends the photograph of $from as $type", async ({ width, height, quality, type, size }) => {
+    const page = await open("/write?space=harbour", { as: "ada" });
+    const buffer = await photograph(page, width, height, quality);
+
+    await choose(page, "Add pictures or a PDF", { name: "pier.jpg", mimeType: "image/jpeg", buffer });
+    await page.getByLabel("What does the picture show?").fill("The pier");
+    await page.getByRole("button", { name: "Put it into the text" }).click();
+
+    await soon(() => text(page).inputValue()).toContain(`-${size}-`);
+    const stored = [...mock().data.files.values()].at(-1);
+    expect(stored?.contentType).toBe(type);
+    expect(stored?.bytes.length).toBeLessThan(buffer.length);
   });
 
   it("pastes and drops them, and cannot forget one", async () => {

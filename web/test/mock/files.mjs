@@ -78,7 +78,19 @@ export function readFile(bytes) {
   if (start.startsWith("RIFF") && start.slice(8, 12) === "WEBP") {
     return { contentType: "image/webp", shape: { ...sizeOfWebp(bytes), colour } };
   }
+  if (start.startsWith("\xff\xd8\xff")) {
+    return { contentType: "image/jpeg", shape: { ...sizeOfJpeg(bytes), colour } };
+  }
   return null;
+}
+
+function sizeOfJpeg(bytes) {
+  let at = 2;
+  // The segments C0 to C2 begin a frame.
+  while (bytes[at + 1] < 0xc0 || bytes[at + 1] > 0xc2) {
+    at += 2 + bytes.readUInt16BE(at + 2);
+  }
+  return { width: bytes.readUInt16BE(at + 7), height: bytes.readUInt16BE(at + 5) };
 }
 
 function sizeOfWebp(bytes) {

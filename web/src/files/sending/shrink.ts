@@ -9,8 +9,9 @@ export interface Wanted {
 
 export const IN_TEXT: Wanted = { longest: 2048 };
 const MOST_BYTES = 10_000_000;
+const BEST = 0.85;
 /** Tried one after the other, until the picture is smaller than the original. */
-const QUALITIES = [0.85, 0.7, 0.5];
+const QUALITIES = [BEST, 0.7, 0.5];
 
 /** What is cut out of a picture, and how large that becomes. */
 export function cut(width: number, height: number, { longest, isSquare = false }: Wanted) {
@@ -72,6 +73,13 @@ async function shrink(file: File, kind: Kind | null, wanted: Wanted): Promise<Bl
   const canvas = draw(picture, from, width, height);
   picture.close();
   const isOpaque = kind === "image/jpeg" || !hasHoles(canvas);
+  // Photographs. Browsers write a JPEG in a tenth of the time of a WebP (ADR 0057).
+  if (kind === "image/jpeg" || (kind === null && isOpaque)) {
+    const made = await write(canvas, "image/jpeg", BEST);
+    if (made.size < file.size || kind === null) {
+      return made;
+    }
+  }
   for (const quality of QUALITIES) {
     const made = await encode(canvas, isOpaque, quality);
     // Kinds that the server does not take are always written anew.
@@ -79,7 +87,7 @@ async function shrink(file: File, kind: Kind | null, wanted: Wanted): Promise<Bl
       return made;
     }
   }
-  return wanted.isSquare ? encode(canvas, isOpaque, 0.85) : file;
+  return wanted.isSquare ? encode(canvas, isOpaque, BEST) : file;
 }
 
 function draw(
@@ -109,14 +117,16 @@ function hasHoles(canvas: HTMLCanvasElement): boolean {
 
 /** WebP where the browser can write it. Else JPEG, or PNG if something shines through. */
 async function encode(canvas: HTMLCanvasElement, isOpaque: boolean, quality: number): Promise<Blob> {
-  const write = (type: string) =>
-    new Promise<Blob>((done, fail) =>
-      canvas.toBlob(
-        (made) => (made ? done(made) : fail(new Problem("file-damaged", 422, "Cannot be drawn"))),
-        type,
-        quality,
-      ),
-    );
-  const made = await write("image/webp");
-  return made.type === "image/webp" || !isOpaque ? made : write("image/jpeg");
+  const made = await write(canvas, "image/webp", quality);
+  return made.type === "image/webp" || !isOpaque ? made : write(canvas, "image/jpeg", quality);
+}
+
+function write(canvas: HTMLCanvasElement, type: string, quality: number): Promise<Blob> {
+  return new Promise((done, fail) =>
+    canvas.toBlob(
+      (made) => (made ? done(made) : fail(new Problem("file-damaged", 422, "Cannot be drawn"))),
+      type,
+      quality,
+    ),
+  );
 }

@@ -2,12 +2,15 @@ package com.rechain.dao.perf.workload;
 
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
+import java.awt.color.ColorSpace;
+import java.awt.color.ICC_Profile;
 import java.awt.geom.AffineTransform;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -29,6 +32,7 @@ public final class Photographs {
     private static final float SENT_QUALITY = 0.85f;
 
     private static final int START_OF_IMAGE = 2;
+    private static final short PROFILE_MARKER = (short) 0xffe2;
 
     /** EXIF metadata that says: turn this picture to the right by 90 degrees. */
     private static final byte[] HELD_UPRIGHT =
@@ -43,15 +47,13 @@ public final class Photographs {
 
     /** A JPEG as a phone stores it: 12 megapixels, about 5 MB, lying on its side. */
     public static byte[] original(long seed) {
-        byte[] jpeg = encode(Landscape.draw(WIDTH, HEIGHT, seed), "image/jpeg", CAMERA_QUALITY);
-        return ByteBuffer.allocate(jpeg.length + HELD_UPRIGHT.length)
-                .put(jpeg, 0, START_OF_IMAGE)
-                .put(HELD_UPRIGHT)
-                .put(jpeg, START_OF_IMAGE, jpeg.length - START_OF_IMAGE)
-                .array();
+        return with(HELD_UPRIGHT, jpeg(Landscape.draw(WIDTH, HEIGHT, seed), CAMERA_QUALITY));
     }
 
-    /** What the web app sends of the same picture: a WebP, upright, 2,048 pixels high. */
+    /**
+     * What the web app sends of the same picture: a JPEG, upright, 2,048 pixels high. Browsers add
+     * a profile that says that its colours are sRGB.
+     */
     public static byte[] shrunken(long seed) {
         BufferedImage original = Landscape.draw(WIDTH, HEIGHT, seed);
         int width = SENT_LONGEST * HEIGHT / WIDTH;
@@ -64,7 +66,7 @@ public final class Photographs {
                 RenderingHints.KEY_INTERPOLATION, RenderingHints.VALUE_INTERPOLATION_BILINEAR);
         pen.drawImage(original, turn, null);
         pen.dispose();
-        return encode(upright, "image/webp", SENT_QUALITY);
+        return with(srgbProfile(), jpeg(upright, SENT_QUALITY));
     }
 
     /**
@@ -78,13 +80,32 @@ public final class Photographs {
                 .array();
     }
 
-    private static byte[] encode(BufferedImage picture, String type, float quality) {
-        ImageWriter writer = ImageIO.getImageWritersByMIMEType(type).next();
+    private static byte[] with(byte[] segment, byte[] jpeg) {
+        return ByteBuffer.allocate(jpeg.length + segment.length)
+                .put(jpeg, 0, START_OF_IMAGE)
+                .put(segment)
+                .put(jpeg, START_OF_IMAGE, jpeg.length - START_OF_IMAGE)
+                .array();
+    }
+
+    private static byte[] srgbProfile() {
+        byte[] name = "ICC_PROFILE\0\1\1".getBytes(StandardCharsets.US_ASCII); // part 1 of 1
+        byte[] profile = ICC_Profile.getInstance(ColorSpace.CS_sRGB).getData();
+        int length = Short.BYTES + name.length + profile.length;
+        return ByteBuffer.allocate(Short.BYTES + length)
+                .putShort(PROFILE_MARKER)
+                .putShort((short) length)
+                .put(name)
+                .put(profile)
+                .array();
+    }
+
+    private static byte[] jpeg(BufferedImage picture, float quality) {
+        ImageWriter writer = ImageIO.getImageWritersByMIMEType("image/jpeg").next();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (var out = new MemoryCacheImageOutputStream(bytes)) {
             ImageWriteParam param = writer.getDefaultWriteParam();
             param.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
-            param.setCompressionType(param.getCompressionTypes()[0]);
             param.setCompressionQuality(quality);
             writer.setOutput(out);
             writer.write(null, new IIOImage(picture, null, null), param);

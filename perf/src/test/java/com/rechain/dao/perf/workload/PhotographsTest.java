@@ -32,7 +32,9 @@ class PhotographsTest {
 
         assertThat(picture.getWidth()).isEqualTo(1536);
         assertThat(picture.getHeight()).isEqualTo(2048);
-        assertThat(new String(shrunken, 8, 4, StandardCharsets.ISO_8859_1)).isEqualTo("WEBP");
+        assertThat(new String(shrunken, 0, 64, StandardCharsets.ISO_8859_1))
+                .startsWith("\u00ff\u00d8")
+                .contains("ICC_PROFILE");
     }
 
     @Test

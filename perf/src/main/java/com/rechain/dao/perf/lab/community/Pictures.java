@@ -26,7 +26,7 @@ public final class Pictures {
     public List<String> files(@Nullable Picture kind) throws IOException {
         List<String> files = new ArrayList<>();
         for (int seed = 0; kind != null && seed < COUNT; seed++) {
-            Path file = folder.resolve("%s-%d%s".formatted(kind.text(), seed, extension(kind)));
+            Path file = folder.resolve("%s-%d.jpg".formatted(kind.text(), seed));
             if (!Files.exists(file)) {
                 Files.createDirectories(folder);
                 Files.write(file, draw(kind, seed));
@@ -34,13 +34,6 @@ public final class Pictures {
             files.add(file.toString());
         }
         return files;
-    }
-
-    private static String extension(Picture kind) {
-        return switch (kind) {
-            case SHRUNKEN -> ".webp";
-            case ORIGINAL -> ".jpg";
-        };
     }
 
     private static byte[] draw(Picture kind, int seed) {

@@ -14,8 +14,8 @@ class PicturesTest {
 
     @Test
     void picturesAreDrawnOnce() throws IOException {
-        Path first = Files.writeString(folder.resolve("shrunken-0.webp"), "drawn before");
-        Path second = Files.writeString(folder.resolve("shrunken-1.webp"), "drawn before");
+        Path first = Files.writeString(folder.resolve("shrunken-0.jpg"), "drawn before");
+        Path second = Files.writeString(folder.resolve("shrunken-1.jpg"), "drawn before");
 
         assertThat(new Pictures(folder).files(Picture.SHRUNKEN))
                 .containsExactly(first.toString(), second.toString());

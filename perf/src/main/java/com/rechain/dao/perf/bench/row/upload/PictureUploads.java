@@ -15,24 +15,22 @@ import java.util.stream.LongStream;
  */
 final class PictureUploads {
     private static final int PICTURES = 3;
+    private static final String TYPE = "image/jpeg";
 
     /** The service may refuse a picture for a second, and the web app sends it again then. */
     private static final int ATTEMPTS = 10;
 
     private final String path;
     private final List<SignedIn> members;
-    private final String contentType;
     private final List<byte[]> pictures;
     private final AtomicLong made = new AtomicLong();
 
     /**
      * @param draw makes a picture from a seed
      */
-    PictureUploads(
-            UUID spaceId, List<SignedIn> members, String contentType, LongFunction<byte[]> draw) {
+    PictureUploads(UUID spaceId, List<SignedIn> members, LongFunction<byte[]> draw) {
         path = "/api/v1/uploads?name=photograph&spaceId=" + spaceId;
         this.members = List.copyOf(members);
-        this.contentType = contentType;
         pictures = LongStream.range(0, PICTURES).mapToObj(draw).toList();
     }
 
@@ -48,7 +46,7 @@ final class PictureUploads {
      */
     PlannedRequest next(long ignored) {
         long number = made.getAndIncrement();
-        return PlannedRequest.upload(path, member(number).accessToken(), contentType, file(number));
+        return PlannedRequest.upload(path, member(number).accessToken(), TYPE, file(number));
     }
 
     /** Uploads the next file and waits for the answer. */
@@ -57,7 +55,7 @@ final class PictureUploads {
         member(number)
                 .api()
                 .trying(ATTEMPTS)
-                .with("Content-Type", contentType)
+                .with("Content-Type", TYPE)
                 .post(path, file(number))
                 .orFail();
     }

@@ -53,7 +53,7 @@ public final class UploadsRow implements Row {
                 "uploads",
                 "Uploads of photographs of 12 megapixels through the gateway: the originals (JPEG,"
                         + " 5 MB, on their side), and what the web app makes of them before it"
-                        + " sends them (WebP, 2,048 px). When the response arrives, the picture is"
+                        + " sends them (JPEG, 2,048 px). When the response arrives, the picture is"
                         + " stored in three widths, each as WebP and JPEG.",
                 "ImageMagick, which makes the same six files of the same pictures; for votes, the"
                         + " same votes without uploads",
@@ -75,16 +75,20 @@ public final class UploadsRow implements Row {
         BenchSpace space = BenchSpace.create(platform.anonymous());
         List<SignedIn> members = space.members(MEMBERS);
         BallotRequests ballots = new BallotRequests(members, space.openProposals(PROPOSALS));
-        PictureUploads shrunken =
-                new PictureUploads(space.id(), members, "image/webp", Photographs::shrunken);
-        PictureUploads originals =
-                new PictureUploads(space.id(), members, "image/jpeg", Photographs::original);
+        PictureUploads shrunken = new PictureUploads(space.id(), members, Photographs::shrunken);
+        PictureUploads originals = new PictureUploads(space.id(), members, Photographs::original);
         Optional<ImageMagick> peer = peer(trial, platform);
         for (int rate : COLD) {
             trial.load("warm-up", gateway, rate, WARM_UP, ballots::next);
         }
         trial.warmUp(gateway, VOTE_RATE, WARM_UP, ballots::next);
-        trial.warmUp(gateway, 2, WARM_UP, n -> (n % 2 == 0 ? shrunken : originals).next(n));
+        // Otherwise the first round would measure the compilers of the code for uploads.
+        try (Uploaders uploaders = Uploaders.start(UPLOADERS, shrunken::send)) {
+            trial.warmUp(gateway, VOTE_RATE, WARM_UP, ballots::next);
+            uploaders.stop();
+        }
+        trial.warmUp(
+                gateway, SHRUNKEN_RATE, WARM_UP, n -> (n % 5 == 0 ? originals : shrunken).next(n));
         trial.rounds(_ -> {
             upload(trial, gateway, SHRUNKEN, SHRUNKEN_RATE, shrunken, peer);
             upload(trial, gateway, ORIGINAL, ORIGINAL_RATE, originals, peer);

@@ -57,7 +57,6 @@ class PictureUploadsTest {
                 new PictureUploads(
                         new UUID(0, 1),
                         List.of(member("ada"), member("ben")),
-                        "image/webp",
                         seed -> ("picture " + seed).getBytes(UTF_8));
 
         uploads.send();
@@ -73,7 +72,7 @@ class PictureUploadsTest {
                 .containsOnly("Bearer ada", "Bearer ben")
                 .filteredOn("Bearer ada"::equals)
                 .hasSize(3);
-        assertThat(received).extracting(Upload::type).containsOnly("image/webp");
+        assertThat(received).extracting(Upload::type).containsOnly("image/jpeg");
     }
 
     private SignedIn member(String token) {
