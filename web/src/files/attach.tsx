@@ -3,6 +3,7 @@ import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Schemas } from "../api/types";
 import { words } from "../words/words";
+import { LostFiles } from "./lost-files";
 import { insert, referenceTo } from "./markup";
 import { Choose } from "./sending/choose";
 import { NewFile } from "./sending/new-file";
@@ -26,6 +27,8 @@ let lastId = 0;
 export default function Attach({ spaceId, around }: Props) {
   const [chosen, setChosen] = useState<readonly Chosen[]>([]);
   const [isForgotten, setForgotten] = useState(false);
+  // A lost file that is sent again has the same key, so the server is asked anew.
+  const [sent, setSent] = useState(0);
   const list = useRef<HTMLUListElement>(null);
   const add = (files: Iterable<File>) => {
     const added = Array.from(files, (file) => ({ id: ++lastId, file }));
@@ -41,6 +44,7 @@ export default function Attach({ spaceId, around }: Props) {
     const area = around.current?.querySelector("textarea");
     if (upload && area) {
       insert(area, referenceTo(upload, alt));
+      setSent((count) => count + 1);
     }
     const left = chosen.filter((one) => one.id !== id);
     setChosen((now) => now.filter((one) => one.id !== id));
@@ -51,6 +55,7 @@ export default function Attach({ spaceId, around }: Props) {
   };
   return (
     <div class="attach">
+      <LostFiles key={sent} around={around} />
       {chosen.length > 0 && (
         <ul ref={list} aria-label={text("chosen")}>
           {chosen.map(({ id, file }, i) => (

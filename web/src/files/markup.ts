@@ -1,10 +1,31 @@
 import type { Schemas } from "../api/types";
+import { keyIn } from "../parts/file/file-key";
 
 type Upload = Pick<Schemas["Upload"], "kind" | "key" | "name" | "bytes">;
 
 /** How a text refers to a file. Pictures have an alternative text, which is empty for decoration. */
 export function referenceTo({ kind, key, name, bytes }: Upload, alt: string): string {
   return kind === "PICTURE" ? `![${plain(alt)}](/images/${key})` : `[${plain(name)}](/files/${key} "${bytes} bytes")`;
+}
+
+/** A file in a text, with its description or its name. */
+export interface Reference {
+  key: string;
+  name: string;
+}
+
+const REFERENCE = /\[((?:\\.|[^\\[\]])*)\]\(([^\s()]+)/g;
+
+/** The files that a text refers to as `referenceTo` does, each once. */
+export function referencesIn(text: string): Reference[] {
+  const found = new Map<string, Reference>();
+  for (const [, name = "", address = ""] of text.matchAll(REFERENCE)) {
+    const key = keyIn(address);
+    if (key !== null && !found.has(key)) {
+      found.set(key, { key, name: name.replace(/\\(.)/g, "$1") });
+    }
+  }
+  return [...found.values()];
 }
 
 /** Brackets would end it too early, and marks of Markdown belong to the name. */

@@ -113,6 +113,32 @@ describe("an author", () => {
     await soon(() => page.getByText("This is not in the text yet").count()).toBe(0);
   });
 
+  it("is told which pictures of an old draft are gone, until they are sent again", async () => {
+    const page = await open("/write?space=harbour", { as: "ada" });
+    const add = async (name: string, width: number) => {
+      await give(page, "paste", paint(width, 40, [90, 90, 90]));
+      await page.getByLabel("What does the picture show?").fill(name);
+      await page.getByRole("button", { name: "Put it into the text" }).click();
+      await soon(() => text(page).inputValue()).toContain(name);
+    };
+    await page.getByRole("button", { name: "Add pictures or a PDF" }).waitFor();
+    await add("The rails", 71);
+    await add("The map", 72);
+    const { files } = mock().data;
+    files.delete([...files.keys()].at(-1) ?? "");
+
+    await page.reload();
+    const notice = page.getByRole("alert").filter({ hasText: "no longer stored" });
+    await notice.waitFor();
+    expect(await notice.getByRole("listitem").allTextContents()).toEqual(["The map"]);
+    await expectAccessible(page);
+
+    const asked = page.waitForResponse("**/api/v1/uploads/addresses");
+    await add("The map again", 72);
+    expect((await (await asked).json()).addresses).toHaveLength(2);
+    expect(await notice.count()).toBe(0);
+  });
+
   it("goes on with a document after the connection was lost", async () => {
     const parts: string[] = [];
     let isLost = false;

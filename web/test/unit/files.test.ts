@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { referenceTo } from "../../src/files/markup";
+import { referencesIn, referenceTo } from "../../src/files/markup";
 import { cut, IN_TEXT, kindOf } from "../../src/files/sending/shrink";
 import { readable } from "../../src/pages/proposal/versions/changes";
 import { keyIn, shapeOf, sourcesOf } from "../../src/parts/file/file-key";
@@ -80,6 +80,15 @@ describe("a text refers", () => {
     );
     expect(formatSize(48_213)).toBe("48 kB");
     expect(formatSize(1_234_567)).toBe("1.2 MB");
+  });
+
+  it("and are found again, each once, without other links", () => {
+    const picture = referenceTo({ ...upload, kind: "PICTURE" }, "The [old] crane");
+    const document = referenceTo({ ...upload, key: hash, kind: "DOCUMENT", name: "plan_b.pdf" }, "");
+    expect(referencesIn(`${picture} [a page](https://example.org/files/${hash}) ${document} ${picture}`)).toEqual([
+      { key, name: "The [old] crane" },
+      { key: hash, name: "plan_b.pdf" },
+    ]);
   });
 
   it("and comparisons of two versions leave out the addresses", () => {
