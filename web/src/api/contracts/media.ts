@@ -12,7 +12,7 @@ export interface paths {
         put?: never;
         /**
          * Uploads a picture or a PDF
-         * @description The body is the file itself, at most 10 MB. Its type is found by its content. Pictures are encoded anew, without what cameras add, such as the place. The same file in the same space has the same key. Files that no text, person or space uses are removed after two days.
+         * @description The body is the file itself, at most 10 MB. Its type is found by its content. Pictures are encoded anew, without what cameras add, such as the place. The same file in the same space has the same key. Files that no text, person or space uses are removed after a day.
          *
          *     To be able to continue after a lost connection, send Upload-Complete: ?0 with the Upload-Length of the whole file and its first part, or no part. Location is where the next parts go, as in the IETF draft "Resumable Uploads for HTTP".
          */

@@ -126,8 +126,9 @@ public interface MediaConfig {
 
         /**
          * How long after its upload a file is asked about, and how long it is until the next time.
+         * An unused one is removed the second time.
          */
-        @WithDefault("P1D")
+        @WithDefault("12h")
         Duration pause();
 
         /** How long an instance reserves the files that it asks about. */

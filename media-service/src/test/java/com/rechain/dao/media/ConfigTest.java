@@ -19,8 +19,8 @@ class ConfigTest {
     }
 
     @Test
-    void anUnusedFileIsKeptForTwoDays() {
-        assertThat(config.unused().pause()).isEqualTo(Duration.ofDays(1));
+    void anUnusedFileIsKeptForADay() {
+        assertThat(config.unused().pause().multipliedBy(2)).isEqualTo(Duration.ofDays(1));
         assertThat(config.unused().lease()).isLessThan(config.unused().pause());
     }
 

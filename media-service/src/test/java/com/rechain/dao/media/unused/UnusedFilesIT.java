@@ -118,7 +118,7 @@ class UnusedFilesIT {
                 .until(() -> {
                     unused.check();
                     return checkAt()
-                            .map(at -> at.isAfter(reserved.plus(Duration.ofHours(23))))
+                            .map(at -> at.isAfter(reserved.plus(Duration.ofHours(11))))
                             .orElse(true);
                 });
     }
