@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
  * same time, it always has work.
  */
 final class Uploaders implements AutoCloseable {
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    // Virtual threads would not take turns if an upload returns without waiting.
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final long started = System.nanoTime();
     private final Runnable upload;
     private final List<Future<Long>> uploaded;
