@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The backing services in containers: MySQL with a replica, Redis and Kafka. */
 final class ContainerBacking implements BackingServices {
-    private static final Duration READY_LIMIT = Duration.ofSeconds(120);
+    private static final Duration READY_LIMIT = Duration.ofMinutes(5);
 
     private final Secrets secrets;
     private final Database primary;
