@@ -54,10 +54,11 @@ final class Uploaders implements AutoCloseable {
 
     private long uploadMany() {
         long count = 0;
-        while (!stopped) {
+        // At least once: a thread may begin after it was told to stop.
+        do {
             upload.run();
             count++;
-        }
+        } while (!stopped);
         return count;
     }
 }

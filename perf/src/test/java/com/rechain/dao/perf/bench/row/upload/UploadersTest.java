@@ -31,6 +31,15 @@ class UploadersTest {
     }
 
     @Test
+    void onePictureIsUploadedEvenIfTheyAreStoppedAtOnce() throws Exception {
+        for (int round = 0; round < 200; round++) {
+            try (Uploaders uploaders = Uploaders.start(1, () -> {})) {
+                assertThat(uploaders.stop()).isPositive();
+            }
+        }
+    }
+
+    @Test
     void aFailedUploadIsReported() {
         try (Uploaders uploaders =
                 Uploaders.start(
