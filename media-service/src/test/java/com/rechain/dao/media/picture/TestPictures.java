@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
 import java.util.zip.CRC32;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -75,6 +76,13 @@ public final class TestPictures {
             }
         }
         return write(image, format, isProgressive);
+    }
+
+    /** A PNG of random colours, the same each time. */
+    public static byte[] noise(int width, int height) {
+        BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_3BYTE_BGR);
+        image.setRGB(0, 0, width, height, new Random(1).ints(width * height).toArray(), 0, width);
+        return write(image, "png", false);
     }
 
     public static byte[] png(int width, int height) {

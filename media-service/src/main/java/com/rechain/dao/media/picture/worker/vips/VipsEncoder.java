@@ -26,7 +26,7 @@ public final class VipsEncoder implements Encoder {
     static final String LIBRARY = "libvips.so.42";
     private static final List<String> LOADERS =
             List.of("VipsForeignLoadJpeg", "VipsForeignLoadPng", "VipsForeignLoadWebp");
-    private static final int WEBP_QUALITY = 78;
+    static final int WEBP_QUALITY = 78;
     private static final int WEBP_EFFORT = 2;
     private static final int JPEG_QUALITY = 78;
 

@@ -1,10 +1,16 @@
 package com.rechain.dao.media.picture.worker.vips;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.rechain.dao.media.picture.EncodedPicture.Variant;
+import com.rechain.dao.media.picture.FileType;
+import com.rechain.dao.media.picture.TestPictures;
 import com.rechain.dao.media.picture.worker.encoder.Encoder;
 import com.rechain.dao.media.picture.worker.encoder.EncoderTest;
+import com.rechain.dao.media.picture.worker.system.NativeLibrary;
+import java.lang.foreign.Arena;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,5 +42,25 @@ class VipsEncoderTest extends EncoderTest {
     void onlyLargePicturesWithMuchDetailGetLessEffort(
             String name, long pixels, int jpegBytes, int effort) {
         assertThat(VipsEncoder.webpEffort(pixels, jpegBytes)).isEqualTo(effort);
+    }
+
+    @ParameterizedTest(name = "{0} by {1} pixels")
+    @CsvSource({"1600, 640, 1", "400, 300, 2"})
+    void theEffortThatWasChosenIsUsed(int width, int height, int effort) {
+        byte[] picture = TestPictures.noise(width, height);
+
+        Variant largest = encoder.encode(FileType.PNG, picture).variants().getFirst();
+
+        assertThat(largest.bytes()).isEqualTo(webp(picture, effort));
+    }
+
+    private static byte[] webp(byte[] png, int effort) {
+        NativeLibrary vips = NativeLibrary.load(VipsEncoder.LIBRARY);
+        try (Arena arena = Arena.ofConfined();
+                VipsImage picture = VipsImage.open(vips, arena.allocateFrom(JAVA_BYTE, png), "")) {
+            return PlainWebp.of(
+                    picture.save(
+                            "vips_webpsave_buffer", VipsEncoder.WEBP_QUALITY, "effort", effort));
+        }
     }
 }
