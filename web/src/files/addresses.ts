@@ -2,6 +2,9 @@ import { account } from "../api/account/session";
 import type { Address } from "../parts/file/file-key";
 import { Store } from "../store";
 
+/** As many as the server signs at once. */
+export const MOST_KEYS = 200;
+
 /** The signed addresses that pages have asked for, by the keys of the files. */
 export const known = new Map<string, Store<Address | null>>();
 account.watch(() => known.clear());

@@ -3,12 +3,10 @@ import { useEffect, useState } from "preact/hooks";
 import { api } from "../api/client";
 import { Notice } from "../parts/page/notice";
 import { words } from "../words/words";
+import { MOST_KEYS } from "./addresses";
 import { type Reference, referencesIn } from "./markup";
 
 const text = words<typeof import("../words/files.en.json")>("files");
-
-/** As many as the server tells about at once. */
-const MOST = 200;
 
 /** Names the files in a text that are gone. The server removes those of a draft that only the browser has. */
 export function LostFiles({ around }: { around: RefObject<HTMLElement> }) {
@@ -53,7 +51,7 @@ export function LostFiles({ around }: { around: RefObject<HTMLElement> }) {
 
 /** None if the server does not answer. */
 async function lostKeys(references: readonly Reference[]): Promise<Set<string>> {
-  const keys = references.slice(0, MOST).map(({ key }) => key);
+  const keys = references.slice(0, MOST_KEYS).map(({ key }) => key);
   const answer = keys.length > 0 && (await api.post("/api/v1/uploads/addresses", { body: { keys } }).catch(() => null));
   return new Set(answer ? keys.filter((key) => !answer.data.addresses.some((one) => one.key === key)) : []);
 }

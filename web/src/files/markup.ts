@@ -14,7 +14,8 @@ export interface Reference {
   name: string;
 }
 
-const REFERENCE = /\[((?:\\.|[^\\[\]])*)\]\(([^\s()]+)/g;
+/** Escaped characters are matched first, so that no search begins at an escaped bracket. */
+const REFERENCE = /\\.|\[((?:\\.|[^\\[\]])*)\]\(([^\s()]+)/g;
 
 /** The files that a text refers to as `referenceTo` does, each once. */
 export function referencesIn(text: string): Reference[] {

@@ -1,10 +1,8 @@
 import "../common";
 import { api } from "../api/client";
 import type { Schemas } from "../api/types";
-import { known } from "./addresses";
+import { known, MOST_KEYS } from "./addresses";
 
-/** As many as the server signs at once. */
-const MOST = 200;
 /** So long before an address expires, the page gets the next one. */
 const MARGIN = 120_000;
 const SOONEST = 10_000;
@@ -17,7 +15,7 @@ let firstEnd = Number.POSITIVE_INFINITY;
 /** Finds addresses. Those that a page asks for at the same time go into one request. */
 export function ask(keys: readonly string[]): void {
   for (const key of keys) {
-    if (waiting.size === 0 || waiting.size >= MOST) {
+    if (waiting.size === 0 || waiting.size >= MOST_KEYS) {
       const together = new Set<string>();
       waiting = together;
       setTimeout(() => {

@@ -91,6 +91,12 @@ describe("a text refers", () => {
     ]);
   });
 
+  it("but not after an escaped bracket", () => {
+    expect(referencesIn(`\\[an example](/files/${hash}) \\\\[a map](/images/${key})`)).toEqual([
+      { key, name: "a map" },
+    ]);
+  });
+
   it("and comparisons of two versions leave out the addresses", () => {
     expect(readable(`![A crane](/images/${key}) [plan.pdf](/files/${hash} "1 bytes")`)).toBe("[A crane] plan.pdf");
   });
