@@ -7,6 +7,9 @@ function sketch(children: ComponentChildren): string {
   if (Array.isArray(children)) {
     return children.map(sketch).join("");
   }
+  if (typeof children === "boolean") {
+    return "";
+  }
   if (children === null || typeof children !== "object") {
     return String(children ?? "");
   }
@@ -26,6 +29,11 @@ it("becomes elements", () => {
 it("keeps the ends of lines where they matter, as in addresses", () => {
   expect(drawn("Pier 1\nHamburg")).toBe("p(Pier 1\nHamburg)");
   expect(sketch(toElements("Pier 1\nHamburg", true))).toBe("p(Pier 1br()Hamburg)");
+});
+
+it("draws the head of a table only if it has a word", () => {
+  expect(drawn("| | b |\n|-|-|\n| c | d |")).toBe("div(table(thead(tr(td()th(b)))tbody(tr(td(c)td(d)))))");
+  expect(drawn("| | |\n|-|-|\n| c | d |")).toBe("div(table(tbody(tr(td(c)td(d)))))");
 });
 
 it("skips no level of headings", () => {

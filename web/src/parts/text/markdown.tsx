@@ -116,13 +116,15 @@ function table({ header, rows }: Tokens.Table) {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
     <div class="scroll" tabIndex={0}>
       <table>
-        <thead>
-          <tr>
-            {header.map((cell) =>
-              cell.text === "" ? <td key={cell.text} /> : <th key={cell.text}>{draw(cell.tokens)}</th>,
-            )}
-          </tr>
-        </thead>
+        {header.some((cell) => cell.text !== "") && (
+          <thead>
+            <tr>
+              {header.map((cell) =>
+                cell.text === "" ? <td key={cell.text} /> : <th key={cell.text}>{draw(cell.tokens)}</th>,
+              )}
+            </tr>
+          </thead>
+        )}
         <tbody>
           {rows.map((row) => (
             <tr key={row.map((cell) => cell.text).join()}>
