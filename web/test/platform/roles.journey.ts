@@ -126,7 +126,7 @@ it("somebody new registers, confirms the address, founds a space and invites a f
   await button(page, "Create my account").click();
   await title(page, "Welcome!");
 
-  // After a start, mails wait until the machine has done everything else.
+  // notification-service starts last, and may still be starting.
   let text = "";
   const hasMail = async () => {
     const answer = await page.request.get(`${MAILS}?to=${handle}@example.org`);

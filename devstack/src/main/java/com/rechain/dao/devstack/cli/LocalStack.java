@@ -14,7 +14,6 @@ import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.mail.MailCatcher;
 import com.rechain.dao.devstack.mail.MailPorts;
 import com.rechain.dao.devstack.port.Ports;
-import com.rechain.dao.devstack.process.BackgroundPriority;
 import com.rechain.dao.devstack.process.ProcessGroup;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.util.Map;
@@ -24,10 +23,8 @@ import java.util.stream.Stream;
 /**
  * The whole platform on this machine: backing servers and services, on their well-known ports.
  *
- * <p>Mail must not make the start slower. So notification-service and the mail catcher start beside
- * the others, but only use processor time that the others leave idle, and {@link #start} does not
- * wait for them. media-service starts after the others, with the usual priority, because people
- * wait for their uploads.
+ * <p>Uploads and mail must not make the start slower, so their services start after the others. A
+ * low priority is no alternative: a browser on the same machine would hold up mail for minutes.
  */
 final class LocalStack implements AutoCloseable {
     /** The variable that names the operators of the platform. */
@@ -35,8 +32,6 @@ final class LocalStack implements AutoCloseable {
 
     // Short, so that users can see a vote close.
     private static final String SHORTEST_VOTE = "PT1S";
-
-    private static final String IN_BACKGROUND = "true";
 
     private final ProcessServer mail;
     private final BackingServices backing;
@@ -53,11 +48,7 @@ final class LocalStack implements AutoCloseable {
             Map<ServiceName, Integer> counts,
             Optional<String> operator,
             boolean shortRun) {
-        this.mail =
-                MailCatcher.server(
-                        workspace.state(),
-                        MailPorts.FIXED,
-                        Map.of(BackgroundPriority.VARIABLE, IN_BACKGROUND));
+        this.mail = MailCatcher.server(workspace.state(), MailPorts.FIXED);
         this.backing =
                 new EmbeddedBacking(
                         workspace.state(), BackingPorts.FIXED, new Binaries(workspace.binaries()));
@@ -67,11 +58,7 @@ final class LocalStack implements AutoCloseable {
                                 ServiceName.PROPOSAL_SERVICE,
                                 "DAO_PROPOSAL_MIN_VOTING_PERIOD",
                                 SHORTEST_VOTE)
-                        .withMail(MailPorts.FIXED.smtp())
-                        .withVariable(
-                                ServiceName.NOTIFICATION_SERVICE,
-                                BackgroundPriority.VARIABLE,
-                                IN_BACKGROUND);
+                        .withMail(MailPorts.FIXED.smtp());
         if (operator.isPresent()) {
             settings = settings.withVariable(ServiceName.USER_SERVICE, OPERATORS, operator.get());
         }
@@ -100,11 +87,17 @@ final class LocalStack implements AutoCloseable {
         }
     }
 
-    /** Starts everything and waits until the platform can be used. */
+    /** Starts all but notification-service, and waits until the platform can be used. */
     void start(Progress progress) {
         mail.start();
         backing.start(progress);
-        fleet.startUntilUsable(progress);
+        fleet.startEssential(progress);
+        fleet.startWithoutWaiting(ServiceName.MEDIA_SERVICE);
+    }
+
+    /** Starts notification-service, which then handles what has happened so far. */
+    void startNotifications() {
+        fleet.startWithoutWaiting(ServiceName.NOTIFICATION_SERVICE);
     }
 
     /** Waits until also those services are ready that {@link #start} did not wait for. */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
                         + " respond.")
 final class StatusCommand implements Callable<Integer> {
     /** Processes that do not respond are starting for so long. */
-    private static final Duration USUAL_START = Duration.ofMinutes(1);
+    private static final Duration USUAL_START = Duration.ofMinutes(2);
 
     private static final String LINE = "%-20s %8s %7s %9s  %s";
 

@@ -83,6 +83,7 @@ final class UpCommand implements Callable<Integer> {
                             console.timed("total", () -> stack.start(console));
                             return demo.begin(stack.url(), console);
                         });
+        stack.startNotifications();
         new Welcome(stack.url(), console).show(demo);
         Thread.ofVirtual()
                 .name("after-start")

@@ -5,7 +5,6 @@ import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.port.InstancePorts;
-import com.rechain.dao.devstack.process.BackgroundPriority;
 import com.rechain.dao.devstack.process.ProcessSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +14,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -58,23 +55,13 @@ public final class Fleet implements AutoCloseable {
         start(instances, progress);
     }
 
-    /**
-     * Starts all instances and waits until the platform can be used: only for {@linkplain
-     * ServiceName#isEssential essential} services. The others start beside them if they run in the
-     * background, and otherwise after them, so that they do not make the start slower.
-     */
-    public void startUntilUsable(Progress progress) {
-        Predicate<ServiceInstance> essential = instance -> instance.service().isEssential();
-        Map<Boolean, List<ServiceInstance>> others =
-                instances.stream()
-                        .filter(essential.negate())
-                        .collect(
-                                Collectors.partitioningBy(instance ->
-                                        instance.variables()
-                                                .containsKey(BackgroundPriority.VARIABLE)));
-        others.getOrDefault(true, List.of()).forEach(instance -> instance.server().start());
-        start(instances.stream().filter(essential).toList(), progress);
-        others.getOrDefault(false, List.of()).forEach(instance -> instance.server().start());
+    /** Starts the {@linkplain ServiceName#isEssential essential} services, and waits for them. */
+    public void startEssential(Progress progress) {
+        start(instances.stream().filter(one -> one.service().isEssential()).toList(), progress);
+    }
+
+    public void startWithoutWaiting(ServiceName service) {
+        of(service).forEach(instance -> instance.server().start());
     }
 
     /** Waits until all instances are ready. */

@@ -28,12 +28,10 @@ public final class MailCatcher {
      * Prepares the server without starting it.
      *
      * @param state folder for the log and the pid file
-     * @param environment environment variables of the process
      */
-    public static ProcessServer server(
-            Path state, MailPorts ports, Map<String, String> environment) {
+    public static ProcessServer server(Path state, MailPorts ports) {
         ProcessSpec spec =
-                new ProcessSpec(NAME, command(ports), environment, state.resolve(NAME), state);
+                new ProcessSpec(NAME, command(ports), Map.of(), state.resolve(NAME), state);
         return new ProcessServer(
                 spec,
                 ports.smtp(),

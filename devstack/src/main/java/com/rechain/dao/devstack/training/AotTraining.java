@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Runs a temporary platform under load, and keeps the AOT caches that its services write. */
@@ -39,7 +38,7 @@ public final class AotTraining {
             Workspace workspace, UnaryOperator<FleetSettings> adapted, Fleet.CacheKeeper keeper) {
         this.state = workspace.state().resolve("training-" + ProcessHandle.current().pid());
         MailPorts mailPorts = MailPorts.free();
-        this.mail = MailCatcher.server(state, mailPorts, Map.of());
+        this.mail = MailCatcher.server(state, mailPorts);
         this.backing =
                 new EmbeddedBacking(state, BackingPorts.free(), new Binaries(workspace.binaries()));
         FleetSettings settings =

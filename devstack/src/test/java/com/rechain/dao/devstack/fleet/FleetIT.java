@@ -38,7 +38,15 @@ class FleetIT {
                                 ServiceName.NOTIFICATION_SERVICE, FakeService.NEVER_READY, "true")
                         .withVariable(ServiceName.MEDIA_SERVICE, FakeService.NEVER_READY, "true");
         try (Fleet fleet = Fleet.of(new AbsentBacking(root), settings)) {
-            fleet.startUntilUsable(Progress.SILENT);
+            fleet.startEssential(Progress.SILENT);
+
+            assertThat(fleet.instances())
+                    .filteredOn(instance -> !instance.server().alive())
+                    .extracting(ServiceInstance::service)
+                    .containsExactly(ServiceName.NOTIFICATION_SERVICE, ServiceName.MEDIA_SERVICE);
+
+            fleet.startWithoutWaiting(ServiceName.NOTIFICATION_SERVICE);
+            fleet.startWithoutWaiting(ServiceName.MEDIA_SERVICE);
 
             assertThat(fleet.instances())
                     .hasSize(ServiceName.values().length)

@@ -15,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,7 @@ class MailCatcherIT {
     @Test
     void aMailThatIsSentAppearsOnThePage() throws Exception {
         MailPorts ports = MailPorts.free();
-        ProcessServer server = MailCatcher.server(state, ports, Map.of());
+        ProcessServer server = MailCatcher.server(state, ports);
         server.start();
         try {
             server.awaitReady();

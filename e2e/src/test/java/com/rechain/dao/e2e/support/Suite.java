@@ -74,7 +74,7 @@ public final class Suite {
         BackingServices backing = SharedBacking.get();
         Path state = Path.of("target", "fleet-" + ProcessHandle.current().pid()).toAbsolutePath();
         MailPorts mail = MailPorts.free();
-        ProcessServer mailCatcher = MailCatcher.server(state, mail, Map.of());
+        ProcessServer mailCatcher = MailCatcher.server(state, mail);
         // Allows votes of a second or two, so that tests need not wait long for the end.
         FleetSettings settings =
                 FleetSettings.of(DaoRoot.path(), state, PortPlan.free())
