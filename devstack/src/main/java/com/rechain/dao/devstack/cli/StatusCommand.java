@@ -2,6 +2,7 @@ package com.rechain.dao.devstack.cli;
 
 import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.fleet.PortPlan;
+import com.rechain.dao.devstack.fleet.ServiceName;
 import com.rechain.dao.devstack.mail.MailCatcher;
 import com.rechain.dao.devstack.mail.MailPorts;
 import com.rechain.dao.devstack.port.InstancePorts;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Spec;
         name = "status",
         description =
                 "Shows the running processes. Exits with 1 if there are none or one does not"
-                        + " respond.")
+                        + " respond. The services for mail and uploads may still be starting.")
 final class StatusCommand implements Callable<Integer> {
     /** Processes that do not respond are starting for so long. */
     private static final Duration USUAL_START = Duration.ofMinutes(2);
@@ -41,11 +43,12 @@ final class StatusCommand implements Callable<Integer> {
             return 1;
         }
         console.print(LINE.formatted("PROCESS", "PID", "PORT", "MEMORY", "STATE"));
-        boolean allAnswer = true;
+        boolean allFine = true;
         long total = 0;
         for (Map.Entry<String, ProcessHandle> child : children.entrySet()) {
             int port = port(child.getKey());
             boolean answers = Ports.answers(port);
+            boolean isNew = isNew(child.getValue());
             long memory = ResidentMemory.residentMebibytes(child.getValue());
             console.print(
                     LINE.formatted(
@@ -53,23 +56,35 @@ final class StatusCommand implements Callable<Integer> {
                             child.getValue().pid(),
                             port,
                             memory + " MiB",
-                            state(child.getValue(), answers)));
-            allAnswer &= answers;
+                            state(answers, isNew)));
+            allFine &= isFine(child.getKey(), answers, isNew);
             total += memory;
         }
         console.print(LINE.formatted("total", "", "", total + " MiB", ""));
         if (children.containsKey(MailCatcher.NAME)) {
             console.print("Mail is shown at " + MailPorts.FIXED.pageUrl());
         }
-        return allAnswer ? 0 : 1;
+        return allFine ? 0 : 1;
     }
 
-    private static String state(ProcessHandle process, boolean answers) {
+    /** The platform is up while the services that are not essential are starting. */
+    static boolean isFine(String process, boolean answers, boolean isNew) {
+        boolean startsLast =
+                Stream.of(ServiceName.values())
+                        .anyMatch(one -> !one.isEssential() && process.startsWith(one.text()));
+        return answers || (isNew && startsLast);
+    }
+
+    private static String state(boolean answers, boolean isNew) {
         if (answers) {
             return "up";
         }
+        return isNew ? "starting" : "not responding";
+    }
+
+    private static boolean isNew(ProcessHandle process) {
         Instant began = process.info().startInstant().orElse(Instant.EPOCH);
-        return began.plus(USUAL_START).isAfter(Instant.now()) ? "starting" : "not responding";
+        return began.plus(USUAL_START).isAfter(Instant.now());
     }
 
     /** The fixed port of a process. */

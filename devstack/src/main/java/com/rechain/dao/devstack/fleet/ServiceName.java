@@ -52,7 +52,7 @@ public enum ServiceName {
      * notification-service, mail and notifications are late; without media-service, pictures and
      * files are missing. Everything else works.
      */
-    boolean isEssential() {
+    public boolean isEssential() {
         return this != NOTIFICATION_SERVICE && this != MEDIA_SERVICE;
     }
 
