@@ -22,8 +22,8 @@ public interface MailConfig {
     String from();
 
     /**
-     * The path of the page of a proposal, with <code>{id}</code> for its id. Without it, mails have
-     * no link to the proposal.
+     * The path of the page of a proposal, with <code>{id}</code> for its id. By default, it is the
+     * page of the web app.
      */
     Optional<String> proposalPath();
 

@@ -15,6 +15,8 @@ import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import io.quarkus.mailer.Mail;
+import io.quarkus.mailer.MockMailbox;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
@@ -44,6 +46,7 @@ class VoteNewsIT {
     FakePlatform platform;
     FakeUserService users;
     @Inject Proposals proposals;
+    @Inject MockMailbox mailbox;
 
     private final UUID id = UUID.randomUUID();
     private final UUID author = UUID.randomUUID();
@@ -79,6 +82,23 @@ class VoteNewsIT {
                     .containsEntry("spaceName", space.name());
             assertThat(new Inbox(voter).of("VOTE_OPENED")).hasSize(1);
             assertThat(new Inbox(voter).of("VOTE_ENDS_SOON")).isEmpty();
+        }
+    }
+
+    @Test
+    void theMailsAboutAVoteLeadToItsPageInTheWebApp() {
+        String address = platform.reach(voters.getFirst(), "en", "Ada");
+        String page = "https://dao.example/p/" + id;
+
+        events.published(id, space.id(), author, TITLE, Events.inHours(12));
+        events.started(id, space.id(), Events.now());
+        await().atMost(LIMIT).until(() -> mailbox.getMailsSentTo(address).size() == 1);
+        events.concluded(id, space.id(), "SUCCEEDED");
+        await().atMost(LIMIT).until(() -> mailbox.getMailsSentTo(address).size() == 2);
+
+        for (Mail mail : mailbox.getMailsSentTo(address)) {
+            assertThat(mail.getText()).containsPattern("Open the proposal:\\s+" + page + "\\s");
+            assertThat(mail.getHtml()).contains("href=\"" + page + "\"");
         }
     }
 

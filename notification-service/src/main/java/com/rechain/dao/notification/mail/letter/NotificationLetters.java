@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -33,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class NotificationLetters {
     private static final int MOST_ITEMS = 50;
+    private static final String WEB_APP_PATH = "/p/{id}";
 
     private final Phrases phrases;
     private final LetterWriter writer;
     private final UnsubscribeLinks unsubscribe;
     private final String publicUrl;
-    private final Optional<String> proposalUrl;
+    private final String proposalUrl;
     private final Clock clock;
 
     NotificationLetters(
@@ -52,7 +52,7 @@ class NotificationLetters {
         this.writer = writer;
         this.unsubscribe = unsubscribe;
         this.publicUrl = publicUrl.replaceAll("/+$", "");
-        this.proposalUrl = config.proposalPath().map(path -> this.publicUrl + path);
+        this.proposalUrl = this.publicUrl + config.proposalPath().orElse(WEB_APP_PATH);
         this.clock = clock;
     }
 
@@ -150,12 +150,12 @@ class NotificationLetters {
                             publicUrl + path));
         }
         UUID proposalId = news.proposalId();
-        return proposalId == null || proposalUrl.isEmpty()
+        return proposalId == null
                 ? List.of()
                 : List.of(
                         new Link(
                                 phrases.text(language, "news.open"),
-                                proposalUrl.get().replace("{id}", proposalId.toString())));
+                                proposalUrl.replace("{id}", proposalId.toString())));
     }
 
     private Map<String, String> values(
