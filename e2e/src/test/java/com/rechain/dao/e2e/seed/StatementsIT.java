@@ -1,7 +1,6 @@
 package com.rechain.dao.e2e.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.test.folder.DaoRoot;
@@ -10,7 +9,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ class StatementsIT {
             List.of(USER, PROPOSAL, VOTING, NOTIFICATION, MEDIA);
     private static final List<String> PLATFORM = List.of("platform/core", "platform/service");
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Map<String, List<WrittenSql>> WRITTEN = new HashMap<>();
 
     @BeforeAll
     static void update() throws IOException {
@@ -80,7 +82,11 @@ class StatementsIT {
     @ParameterizedTest
     @ValueSource(strings = {USER, PROPOSAL, VOTING, NOTIFICATION, MEDIA})
     void everyGeneratedStatementIsInItsCatalogue(String service) {
-        assumeTrue(Files.exists(seen(service)), service + " has not been tested in this build");
+        assertThat(seen(service))
+                .as(
+                        "what the tests of %s have recorded; ./dao test --integration runs them first",
+                        service)
+                .isNotEmptyFile();
         List<WrittenSql> ours = statements(service);
         SortedMap<String, String> seen = lines(seen(service));
         seen.values().removeIf(line -> isWritten(sql(line), ours));
@@ -125,7 +131,9 @@ class StatementsIT {
     }
 
     private static List<WrittenSql> written(String module) {
-        return WrittenSql.in(DaoRoot.path().resolve(module).resolve("target/classes"));
+        return WRITTEN.computeIfAbsent(
+                module,
+                _ -> WrittenSql.in(DaoRoot.path().resolve(module).resolve("target/classes")));
     }
 
     private static Path seen(String service) {

@@ -9,13 +9,14 @@ import java.nio.file.Path;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * Installs the {@link ResponseContract} for every Quarkus test of a service, so that tests do not
- * have to do it.
+ * Installs the {@link ResponseContract} and {@link CompiledJsonPaths} for every Quarkus test of a
+ * service, so that tests do not have to do it.
  */
 public final class ResponseContractCallback implements QuarkusTestBeforeEachCallback {
 
     @Override
     public void beforeEach(QuarkusTestMethodContext context) {
+        CompiledJsonPaths.install();
         if (RestAssured.filters().stream().anyMatch(ResponseContract.class::isInstance)) {
             return;
         }

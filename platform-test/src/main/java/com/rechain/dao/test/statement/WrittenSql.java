@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,6 +42,10 @@ public record WrittenSql(String site, String text) {
 
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
+    // Every text is compared with every statement.
+    private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
+    private static final Map<String, String> LINES = new ConcurrentHashMap<>();
+
     /** Finds all SQL in the classes below a folder. */
     public static List<WrittenSql> in(Path classes) {
         try (Stream<Path> files = Files.walk(classes)) {
@@ -67,7 +73,9 @@ public record WrittenSql(String site, String text) {
 
     /** Whether {@code sql}, which was issued, contains this text. */
     public boolean isPartOf(String sql) {
-        return pattern().matcher(onOneLine(sql)).find();
+        return PATTERNS.computeIfAbsent(text, _ -> pattern())
+                .matcher(LINES.computeIfAbsent(sql, WrittenSql::onOneLine))
+                .find();
     }
 
     private Pattern pattern() {
