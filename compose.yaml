@@ -1,11 +1,12 @@
 # The whole platform in containers: a MySQL primary with a semi-synchronous replica, Redis, Kafka, and the services.
 #   ./dao images            builds the images and writes the passwords into .env, once
-#   docker compose up       then http://127.0.0.1:8080
+#   docker compose up       then http://localhost:8080
 # Every service twice, the gateways at 8080 and 8081: DAO_INSTANCES=2 DAO_PORTS=8080-8081 docker compose up
 # Mail is sent if an SMTP server is named: DAO_MAIL_ENABLED=true DAO_SMTP_HOST=smtp.example.org DAO_MAIL_FROM=dao@example.org
 # People can sign in with an OpenID Connect provider if one is named by DAO_OIDC_ISSUER, DAO_OIDC_CLIENT_ID and
 # DAO_OIDC_CLIENT_SECRET: docs/sign-in-provider.md.
 # Name, colour, logo and legal texts of the web app: DAO_BRAND_NAME, DAO_BRAND_COLOR and DAO_BRAND_FOLDER, docs/brand.md.
+# A variable without a value is passed on from the shell or .env if it is set there: docs/operators.md.
 # Nothing but the gateways can be reached from outside. For production use the Helm chart.
 # Backups (docs/runbooks/restore-a-backup.md): docker compose run --rm backup
 # After an update that brings a new service, create its accounts in a database that is there already:
@@ -52,13 +53,25 @@ x-common: &common
   DAO_SHUTDOWN_TIMEOUT: 20s
   DAO_LOG_JSON: "true"
   JAVA_OPTS_APPEND: ${DAO_JAVA_OPTS:-}
+  DAO_OTEL_ENABLED:
+  DAO_OTEL_ENDPOINT:
+  DAO_OTEL_HEADERS:
+  DAO_OTEL_SAMPLE_RATIO:
+  DAO_METRICS_OTLP_ENABLED:
+  DAO_METRICS_OTLP_URL:
+  DAO_METRICS_OTLP_HEADERS:
+  DAO_METRICS_OTLP_EVERY:
+  DAO_METRICS_OTLP_TEMPORALITY:
+  DAO_NETWORK_LINK_MEGABITS:
 
 x-backed: &backed
   <<: *common
   DAO_KAFKA_BOOTSTRAP: kafka:9092
   DAO_INTERNAL_SECRET: ${DAO_INTERNAL_SECRET:?run ./dao images first, which writes it into .env}
-  # The links in mails begin with it. Passkeys need a name: http://localhost:8080 will do.
-  DAO_PUBLIC_URL: ${DAO_PUBLIC_URL:-http://127.0.0.1:8080}
+  # The links in mails begin with it. Passkeys need a name, not an IP address.
+  DAO_PUBLIC_URL: ${DAO_PUBLIC_URL:-http://localhost:8080}
+  DAO_DB_POOL:
+  DAO_DB_REPLICA_POOL:
 
 x-users: &users
   DAO_DB_PRIMARY_URL: jdbc:mysql://mysql-primary:3306/users
@@ -82,6 +95,11 @@ x-users: &users
   DAO_OIDC_CLIENT_ID: ${DAO_OIDC_CLIENT_ID:-}
   DAO_OIDC_CLIENT_SECRET: ${DAO_OIDC_CLIENT_SECRET:-}
   DAO_OIDC_NAME: ${DAO_OIDC_NAME:-}
+  DAO_PASSWORDS_PEPPER:
+  DAO_AUDIT_KEPT:
+  DAO_LIMITS_MEMBERS:
+  DAO_LIMITS_OPEN_PROPOSALS:
+  DAO_LIMITS_INVITATIONS_PER_DAY:
 
 x-proposals: &proposals
   DAO_DB_PRIMARY_URL: jdbc:mysql://mysql-primary:3306/proposals
@@ -93,6 +111,9 @@ x-proposals: &proposals
   DAO_PROPOSAL_MIN_VOTING_PERIOD: ${DAO_PROPOSAL_MIN_VOTING_PERIOD:-PT10S}
   # Without it proposals send no webhooks.
   DAO_PROPOSAL_WEBHOOK_SECRET: ${DAO_PROPOSAL_WEBHOOK_SECRET:-}
+  DAO_PROPOSAL_WEBHOOK_PLAIN_HOSTS:
+  DAO_PROPOSAL_WEBHOOK_PRIVATE_HOSTS:
+  DAO_PROPOSAL_CACHE_MAXIMUM_BYTES:
 
 x-voting: &voting
   DAO_DB_PRIMARY_URL: jdbc:mysql://mysql-primary:3306/voting
@@ -104,6 +125,8 @@ x-voting: &voting
   DAO_PROPOSAL_SERVICE_URL: http://proposal-service:8080
   # How many people can watch votes live at one instance. Beyond that, raise the memory limits too.
   DAO_STREAMS_MOST: ${DAO_STREAMS_MOST:-5000}
+  DAO_BALLOTS_WRITERS:
+  DAO_OUTBOX_RELAYS:
 
 x-notifications: &notifications
   DAO_DB_PRIMARY_URL: jdbc:mysql://mysql-primary:3306/notifications
@@ -125,6 +148,9 @@ x-notifications: &notifications
   DAO_SMTP_PASSWORD: ${DAO_SMTP_PASSWORD:-}
   # REQUIRED, OPTIONAL or DISABLED
   DAO_SMTP_TLS: ${DAO_SMTP_TLS:-REQUIRED}
+  DAO_MAIL_CONNECTIONS:
+  DAO_WEBHOOK_PLAIN_HOSTS:
+  DAO_WEBHOOK_PRIVATE_HOSTS:
 
 # Pictures and files are in a volume. To keep them in a bucket: DAO_MEDIA_STORE=s3 DAO_MEDIA_S3_BUCKET=…
 x-files: &files
@@ -150,6 +176,11 @@ x-media: &media
   # One picture at a time. The process that decodes it has most of the memory, and what is being received is in /tmp.
   DAO_MEDIA_DECODERS_PROCESSES: ${DAO_MEDIA_DECODERS_PROCESSES:-1}
   DAO_MEDIA_UPLOADS_AT_ONCE: ${DAO_MEDIA_UPLOADS_AT_ONCE:-20}
+  DAO_MEDIA_MEGABYTES_PER_DAY:
+  DAO_MEDIA_MEGABYTES_PER_SPACE:
+  DAO_MEDIA_CLAMD_HOST:
+  DAO_MEDIA_CLAMD_PORT:
+  DAO_MEDIA_SIGNING_SECRET:
   JAVA_OPTS_APPEND: -XX:MaxRAMPercentage=20 ${DAO_JAVA_OPTS:-}
 
 # Changes the tables and ends.
@@ -391,6 +422,11 @@ services:
       DAO_GATEWAY_NEW_RELIC_APPLICATION_ID: ${DAO_GATEWAY_NEW_RELIC_APPLICATION_ID:-}
       DAO_GATEWAY_NEW_RELIC_LICENSE_KEY: ${DAO_GATEWAY_NEW_RELIC_LICENSE_KEY:-}
       DAO_GATEWAY_NEW_RELIC_BEACON: ${DAO_GATEWAY_NEW_RELIC_BEACON:-bam.nr-data.net}
+      DAO_GATEWAY_NEW_RELIC_AGENT_VERSION:
+      DAO_GATEWAY_NEW_RELIC_AGENT_INTEGRITY:
+      DAO_GATEWAY_FORWARDED_TRUSTED_PROXIES:
+      DAO_EXPECTED_REQUESTS_PER_SECOND:
+      DAO_EXPECTED_USERS:
       DAO_BRAND_FOLDER: /brand
     # Logo, icon and legal texts.
     volumes:

@@ -38,6 +38,19 @@ class ReleaseTest {
     }
 
     @Test
+    void notesSayWhetherPasskeysAndWebhooksAreOff() {
+        assertThat(Chart.trial().notes())
+                .contains("NO PASSKEYS", "Proposals send NO WEBHOOKS", "Spaces send NO WEBHOOKS");
+        assertThat(
+                        Chart.trial()
+                                .with("global.publicUrl", "http://localhost:8080")
+                                .with("proposal-service.webhooks.enabled", "true")
+                                .with("notification-service.webhooks.enabled", "true")
+                                .notes())
+                .doesNotContain("NO PASSKEYS", "NO WEBHOOKS");
+    }
+
+    @Test
     void notesSayWhoOperatesThePlatform() {
         assertThat(Chart.external().notes()).contains("NO OPERATOR of the platform is named.");
         assertThat(

@@ -35,16 +35,14 @@ final class ServiceEnvironment {
             variables.putAll(upstreams());
         } else {
             variables.put("DAO_KAFKA_BOOTSTRAP", backing.kafka().address());
-            // The links in mails lead there.
-            variables.put("DAO_PUBLIC_URL", url(ServiceName.GATEWAY));
+            // The links in mails lead there. Passkeys need a name, and ./dao up prints this one.
+            variables.put(
+                    "DAO_PUBLIC_URL", url(ServiceName.GATEWAY).replace("127.0.0.1", "localhost"));
         }
         if (service == ServiceName.USER_SERVICE) {
             // The platform uses HTTP here, and browsers do not send cookies marked Secure over
             // HTTP.
             variables.put("DAO_SESSIONS_SECURE_COOKIE", "false");
-            // Passkeys need a name. They work on pages that are opened by this one.
-            variables.put(
-                    "DAO_PUBLIC_URL", url(ServiceName.GATEWAY).replace("127.0.0.1", "localhost"));
             variables.put(
                     "DAO_TOKENS_KEY_ENCRYPTION_KEY", backing.secrets().value("key-encryption"));
             variables.put("DAO_PROPOSAL_SERVICE_URL", url(ServiceName.PROPOSAL_SERVICE));

@@ -80,7 +80,7 @@ class ServiceEnvironmentTest {
                 .containsEntry("DAO_USER_SERVICE_URL", "http://127.0.0.1:8110")
                 .containsEntry("DAO_PROPOSAL_SERVICE_URL", "http://127.0.0.1:8120")
                 .containsEntry("DAO_VOTING_SERVICE_URL", "http://127.0.0.1:8130")
-                .containsEntry("DAO_PUBLIC_URL", "http://127.0.0.1:8080")
+                .containsEntry("DAO_PUBLIC_URL", "http://localhost:8080")
                 .containsEntry("DAO_MAIL_ENABLED", "false");
 
         FleetSettings settings = FleetSettings.of(folder, folder, PortPlan.FIXED).withMail(2525);

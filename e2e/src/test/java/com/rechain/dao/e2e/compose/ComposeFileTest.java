@@ -85,6 +85,12 @@ class ComposeFileTest {
     }
 
     @Test
+    void thePublicAddressHasANameSoThatPasskeysWork() {
+        assertThat(containers.findValuesAsText("DAO_PUBLIC_URL"))
+                .containsOnly("http://localhost:8080");
+    }
+
+    @Test
     void aBackupIsMadeOnlyOnRequest() {
         assertThat(containers.at("/backup/profiles")).isNotEmpty();
     }

@@ -93,7 +93,7 @@ final class Decision {
         assertThat(members.keySet())
                 .flatExtracting(member -> letters.to(member.address()))
                 .flatExtracting(Letter::links)
-                .allMatch(link -> link.startsWith(Platform.url() + "/"));
+                .allMatch(link -> link.startsWith(Platform.publicUrl() + "/"));
     }
 
     /** The files have a row for each ballot with the weight that the person was invited with. */

@@ -20,9 +20,14 @@ public final class Platform {
 
     private Platform() {}
 
-    /** Its public address. */
+    /** The address of its gateway. */
     public static URI url() {
         return Chosen.URL;
+    }
+
+    /** The same as people know it: the links in mails begin with it. */
+    public static String publicUrl() {
+        return "http://localhost:" + url().getPort();
     }
 
     /** The failure of the first requests after the start, or empty if they worked. */
