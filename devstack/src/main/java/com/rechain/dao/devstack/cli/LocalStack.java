@@ -30,9 +30,6 @@ final class LocalStack implements AutoCloseable {
     /** The variable that names the operators of the platform. */
     static final String OPERATORS = "DAO_OPERATORS";
 
-    // Short, so that users can see a vote close.
-    private static final String SHORTEST_VOTE = "PT1S";
-
     private final ProcessServer mail;
     private final BackingServices backing;
     private final Fleet fleet;
@@ -53,12 +50,11 @@ final class LocalStack implements AutoCloseable {
                 new EmbeddedBacking(
                         workspace.state(), BackingPorts.FIXED, new Binaries(workspace.binaries()));
         FleetSettings settings =
-                FleetSettings.of(workspace.root(), workspace.state(), PortPlan.FIXED)
-                        .withVariable(
-                                ServiceName.PROPOSAL_SERVICE,
-                                "DAO_PROPOSAL_MIN_VOTING_PERIOD",
-                                SHORTEST_VOTE)
-                        .withMail(MailPorts.FIXED.smtp());
+                FleetSettings.shipped(
+                        workspace.root(),
+                        workspace.state(),
+                        PortPlan.FIXED,
+                        MailPorts.FIXED.smtp());
         if (operator.isPresent()) {
             settings = settings.withVariable(ServiceName.USER_SERVICE, OPERATORS, operator.get());
         }

@@ -48,6 +48,15 @@ public record FleetSettings(
                 .withFiles(state.toAbsolutePath().resolve("media"));
     }
 
+    /** The settings of {@code ./dao up}. Tests of the whole platform begin with the same. */
+    public static FleetSettings shipped(Path root, Path state, PortPlan ports, int smtpPort) {
+        return of(root, state, ports)
+                // Short, so that users can see a vote close.
+                .withVariable(
+                        ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_MIN_VOTING_PERIOD", "PT1S")
+                .withMail(smtpPort);
+    }
+
     /** Keeps uploaded files in another folder, which all instances of media-service share. */
     public FleetSettings withFiles(Path folder) {
         return withVariable(ServiceName.MEDIA_SERVICE, FILES, folder.toString());
@@ -138,7 +147,8 @@ public record FleetSettings(
         return counts.getOrDefault(service, 1);
     }
 
-    Map<String, String> variablesOf(ServiceName service) {
+    /** The environment variables of a service besides addresses and passwords. */
+    public Map<String, String> variablesOf(ServiceName service) {
         return extras.getOrDefault(service, Map.of());
     }
 }

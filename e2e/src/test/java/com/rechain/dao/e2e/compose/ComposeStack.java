@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Runs {@code compose.yaml} once for all tests, under its own project name and with an nginx in
@@ -31,6 +32,13 @@ public final class ComposeStack {
             "-XX:AOTMode=on -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
                     + " -Ddao.ballots.deadline=20s -Ddao.closing.grace=25s"
                     + " -Ddao.gateway.deadline.attempt=PT25S -Ddao.gateway.deadline.answer=PT30S";
+
+    /** What differs from the defaults of the file, besides ports and the number of instances. */
+    public static final Map<String, String> SETTINGS =
+            Map.of(
+                    "DAO_PROPOSAL_MIN_VOTING_PERIOD", "PT1S",
+                    "DAO_WARM_UP_TIME", "2s",
+                    "DAO_JAVA_OPTS", JAVA_OPTIONS);
 
     private final Command compose;
     private final URI url;
@@ -103,16 +111,7 @@ public final class ComposeStack {
 
     private static ComposeStack start() {
         int port = twoFreePorts();
-        Command compose =
-                Command.of("docker", "compose", "-p", "dao-e2e-" + ProcessHandle.current().pid())
-                        // Two instances, so that one can restart while the other serves.
-                        .with("DAO_INSTANCES", "2")
-                        .with("DAO_PORTS", port + "-" + (port + 1))
-                        // Allows votes of a second or two, so that tests do not wait long.
-                        .with("DAO_PROPOSAL_MIN_VOTING_PERIOD", "PT1S")
-                        // Without the second compiler there is little to warm up.
-                        .with("DAO_WARM_UP_TIME", "2s")
-                        .with("DAO_JAVA_OPTS", JAVA_OPTIONS);
+        Command compose = command(port);
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> compose.run("down", "-v", "-t", "1")));
         compose.run("up", "-d", "--wait", "--quiet-pull");
@@ -121,6 +120,18 @@ public final class ComposeStack {
                         URI.create("http://127.0.0.1:" + port),
                         URI.create("http://127.0.0.1:" + (port + 1)));
         return new ComposeStack(compose, LoadBalancer.over(gateways));
+    }
+
+    private static Command command(int port) {
+        Command compose =
+                Command.of("docker", "compose", "-p", "dao-e2e-" + ProcessHandle.current().pid())
+                        // Two instances, so that one can restart while the other serves.
+                        .with("DAO_INSTANCES", "2")
+                        .with("DAO_PORTS", port + "-" + (port + 1));
+        for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
+            compose = compose.with(setting.getKey(), setting.getValue());
+        }
+        return compose;
     }
 
     private static int twoFreePorts() {

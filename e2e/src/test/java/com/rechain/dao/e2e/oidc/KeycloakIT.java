@@ -7,12 +7,11 @@ import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.fleet.FleetSettings;
-import com.rechain.dao.devstack.fleet.PortPlan;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.devstack.fleet.ServiceName;
+import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.test.backing.SharedBacking;
-import com.rechain.dao.test.folder.DaoRoot;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -48,19 +47,13 @@ class KeycloakIT {
                 "Keycloak is not unpacked: the Maven profile keycloak (-Pkeycloak) fetches it");
         Path state = Path.of("target", "keycloak-state").toAbsolutePath();
         keycloak = new Keycloak(distribution.get(), state);
-        FleetSettings settings =
-                FleetSettings.of(DaoRoot.path(), state, PortPlan.free())
-                        .forShortRun()
-                        .withVariable(
-                                ServiceName.USER_SERVICE, "DAO_OIDC_ISSUER", keycloak.issuer())
-                        .withVariable(
-                                ServiceName.USER_SERVICE, "DAO_OIDC_CLIENT_ID", Keycloak.CLIENT_ID)
-                        .withVariable(
-                                ServiceName.USER_SERVICE,
-                                "DAO_OIDC_CLIENT_SECRET",
-                                Keycloak.CLIENT_SECRET)
-                        .withVariable(ServiceName.USER_SERVICE, "DAO_OIDC_NAME", "Members");
-        fleet = Fleet.of(SharedBacking.get(), settings);
+        String issuer = keycloak.issuer();
+        fleet =
+                new ShippedPlatform(
+                                SharedBacking.get(),
+                                state,
+                                shipped -> withProvider(shipped, issuer))
+                        .fleet();
         String publicUrl =
                 fleet.of(ServiceName.USER_SERVICE).getFirst().variables().get("DAO_PUBLIC_URL");
         keycloak.start(
@@ -80,6 +73,14 @@ class KeycloakIT {
             instance.server().awaitReady(READY_LIMIT);
         }
         anyone = ApiClient.of(URI.create(fleet.url())).trying(5);
+    }
+
+    private static FleetSettings withProvider(FleetSettings shipped, String issuer) {
+        ServiceName users = ServiceName.USER_SERVICE;
+        return shipped.withVariable(users, "DAO_OIDC_ISSUER", issuer)
+                .withVariable(users, "DAO_OIDC_CLIENT_ID", Keycloak.CLIENT_ID)
+                .withVariable(users, "DAO_OIDC_CLIENT_SECRET", Keycloak.CLIENT_SECRET)
+                .withVariable(users, "DAO_OIDC_NAME", "Members");
     }
 
     @AfterAll

@@ -7,6 +7,7 @@ public enum Words {
     INVITATION_LINK("Einladung ansehen", "Voir l’invitation"),
     JOIN_BUTTON("Beitreten", "Rejoindre"),
     VOTE_OPENED("Jetzt abstimmen", "Votez maintenant"),
+    PROPOSAL_LINK("Vorschlag öffnen", "Ouvrir la proposition"),
     VOTE_ENDS_SOON("Du hast noch nicht abgestimmt", "Vous n’avez pas encore voté"),
     ACCEPTED("Angenommen", "Acceptée"),
     UNSUBSCRIBE_LINK("Abbestellen", "Se désabonner"),

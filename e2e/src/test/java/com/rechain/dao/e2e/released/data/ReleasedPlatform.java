@@ -8,12 +8,11 @@ import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.embedded.EmbeddedBacking;
-import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.fleet.FleetSettings;
-import com.rechain.dao.devstack.fleet.PortPlan;
 import com.rechain.dao.devstack.fleet.ServiceName;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.workspace.Workspace;
+import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.perf.platform.Stores;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
@@ -48,15 +47,15 @@ final class ReleasedPlatform implements AutoCloseable {
             List.of(Schema.USERS, Schema.PROPOSALS, Schema.VOTING);
 
     private final EmbeddedBacking backing;
-    private final Fleet fleet;
+    private final ShippedPlatform services;
     private final ApiClient anyone;
     private final Map<StoredData, List<StoredRow>> rows = new EnumMap<>(StoredData.class);
     private final Map<String, SignedIn> signedIn = new ConcurrentHashMap<>();
 
-    private ReleasedPlatform(EmbeddedBacking backing, Fleet fleet) {
+    private ReleasedPlatform(EmbeddedBacking backing, Path state) {
         this.backing = backing;
-        this.fleet = fleet;
-        anyone = ApiClient.of(URI.create(fleet.url())).trying(5);
+        services = new ShippedPlatform(backing, state, ReleasedPlatform::patient);
+        anyone = ApiClient.of(URI.create(services.fleet().url())).trying(5);
     }
 
     /** Starts the services on the data of {@code version}. */
@@ -68,29 +67,25 @@ final class ReleasedPlatform implements AutoCloseable {
                         state,
                         BackingPorts.free(),
                         new Binaries(new Workspace(DaoRoot.path()).binaries()));
-        FleetSettings settings =
-                FleetSettings.of(DaoRoot.path(), state, PortPlan.free())
-                        .forShortRun()
-                        .withVariable(
-                                ServiceName.PROPOSAL_SERVICE,
-                                "DAO_PROPOSAL_MIN_VOTING_PERIOD",
-                                "PT1S")
-                        // These tests check the data, not the response times of a busy machine.
-                        .withVariable(ServiceName.GATEWAY, "DAO_GATEWAY_DEADLINE_ATTEMPT", "PT25S")
-                        .withVariable(ServiceName.GATEWAY, "DAO_GATEWAY_DEADLINE_ANSWER", "PT30S");
-        ReleasedPlatform platform = new ReleasedPlatform(backing, Fleet.of(backing, settings));
+        ReleasedPlatform platform = new ReleasedPlatform(backing, state);
         Runtime.getRuntime().addShutdownHook(new Thread(platform::close));
         backing.start(Progress.SILENT);
         for (Schema schema : RELEASED) {
             platform.load(version, schema);
         }
         platform.keepRows();
-        platform.fleet.start(Progress.SILENT);
+        platform.services.start();
         return platform;
     }
 
+    /** These tests check the data, not the response times of a busy machine. */
+    private static FleetSettings patient(FleetSettings shipped) {
+        return shipped.withVariable(ServiceName.GATEWAY, "DAO_GATEWAY_DEADLINE_ATTEMPT", "PT25S")
+                .withVariable(ServiceName.GATEWAY, "DAO_GATEWAY_DEADLINE_ANSWER", "PT30S");
+    }
+
     Stores stores() {
-        return new Stores(backing, URI.create(fleet.url()));
+        return new Stores(backing, URI.create(services.fleet().url()));
     }
 
     /** The rows that the released version stored. */
@@ -124,7 +119,7 @@ final class ReleasedPlatform implements AutoCloseable {
 
     @Override
     public void close() {
-        fleet.close();
+        services.close();
         backing.close();
     }
 

@@ -1,0 +1,9 @@
+/**
+ * Keeps tests of the whole platform on the settings that users get. {@link
+ * com.rechain.dao.e2e.settings.AllowedDifferences} refuses a platform with other settings, and
+ * {@code OptionalSettingsTest} finds features that are off because nothing sets them.
+ */
+@NullMarked
+package com.rechain.dao.e2e.settings;
+
+import org.jspecify.annotations.NullMarked;
