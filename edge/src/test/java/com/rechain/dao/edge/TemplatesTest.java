@@ -1,7 +1,7 @@
 package com.rechain.dao.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -20,9 +20,7 @@ class TemplatesTest {
 
     @Test
     void theCommittedTemplatesMatchTheCode() throws IOException {
-        assumeThat(nodeIsOnThePath())
-                .as("The templates are not compared with the code: that needs node on the path.")
-                .isTrue();
+        assumeTrue(nodeIsOnThePath(), "needs Node: https://nodejs.org/en/download");
 
         Map<String, String> committed =
                 Template.all().collect(Collectors.toMap(Template::name, Template::text));

@@ -1,7 +1,6 @@
 package com.rechain.dao.backup.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class FolderTest {
@@ -26,8 +26,11 @@ class FolderTest {
 
     /** In compose.yaml, root makes backups for the user, and restores files for media-service. */
     @Test
+    @EnabledIfSystemProperty(
+            named = "user.name",
+            matches = "root",
+            disabledReason = "only root gives files away")
     void whatRootWritesBelongsToTheOwnerOfTheFolder() throws IOException {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root gives files away");
         Files.setAttribute(folder, "unix:uid", SOMEONE);
 
         write("a/b/file");

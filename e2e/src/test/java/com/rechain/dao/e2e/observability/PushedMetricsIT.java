@@ -2,11 +2,13 @@ package com.rechain.dao.e2e.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.devstack.fleet.ServiceName;
 import com.rechain.dao.e2e.support.Collector.PushedMetric;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -21,13 +23,17 @@ class PushedMetricsIT {
     void everyProcessPushesItsMetricsUnderTheKey() {
         Community.of(1);
         Set<PushedMetric> wanted =
-                Set.of(
-                        new PushedMetric("gateway", "http.server.requests", KEY),
-                        new PushedMetric("gateway", "dao.gateway.attempts", KEY),
-                        new PushedMetric("user-service", "http.server.requests", KEY),
-                        new PushedMetric("user-service", "jvm.memory.used", KEY),
-                        new PushedMetric("proposal-service", "dao.outbox.oldest.age.seconds", KEY),
-                        new PushedMetric("voting-service", "dao.outbox.relayed", KEY));
+                new HashSet<>(
+                        Set.of(
+                                new PushedMetric("gateway", "http.server.requests", KEY),
+                                new PushedMetric("gateway", "dao.gateway.attempts", KEY),
+                                new PushedMetric("user-service", "http.server.requests", KEY),
+                                new PushedMetric(
+                                        "proposal-service", "dao.outbox.oldest.age.seconds", KEY),
+                                new PushedMetric("voting-service", "dao.outbox.relayed", KEY)));
+        for (ServiceName service : ServiceName.values()) {
+            wanted.add(new PushedMetric(service.text(), "jvm.memory.used", KEY));
+        }
 
         Set<PushedMetric> pushed =
                 Waiting.until(Suite.get().collector()::metrics, all -> all.containsAll(wanted));

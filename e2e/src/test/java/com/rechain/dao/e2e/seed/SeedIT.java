@@ -2,7 +2,6 @@ package com.rechain.dao.e2e.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.rechain.dao.devstack.backing.Schema;
 import com.rechain.dao.devstack.client.Reply;
@@ -20,7 +19,6 @@ import com.rechain.dao.test.folder.DaoRoot;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -125,9 +123,6 @@ class SeedIT {
     /** Only checks that every statement runs. Its plan means nothing on so little data. */
     @Test
     void everyStatementOfTheServicesRuns() throws SQLException {
-        assumeTrue(
-                Files.exists(DaoRoot.path().resolve("perf/queries/voting-service.jsonl")),
-                "no catalogue yet");
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8)) {
             Review.in(DaoRoot.path(), out).run(target);

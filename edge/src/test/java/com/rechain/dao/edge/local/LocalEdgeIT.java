@@ -3,8 +3,8 @@ package com.rechain.dao.edge.local;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.rechain.dao.edge.local.CountingOrigin.Request;
 import com.rechain.dao.edge.local.CountingOrigin.Response;
@@ -28,7 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,15 +49,16 @@ class LocalEdgeIT {
     /** A path that no other test uses. */
     private final String proposal = "/api/v1/proposals/" + UUID.randomUUID();
 
-    @BeforeAll
-    static void start() throws IOException {
+    /** Before each test, because the reports do not say why a whole class has given up. */
+    @BeforeEach
+    void startOnce() throws IOException {
         Optional<Path> program = Nginx.program();
-        assumeThat(program)
-                .as("The local edge is not tested: that needs nginx (Debian: nginx-light).")
-                .isPresent();
-        origin = new CountingOrigin();
-        bucket = new CountingOrigin();
-        edge = Nginx.start(program.orElseThrow(), folder, origin.port(), bucket.port());
+        assumeTrue(program.isPresent(), "needs nginx: apt-get install nginx-light");
+        if (edge == null) {
+            origin = new CountingOrigin();
+            bucket = new CountingOrigin();
+            edge = Nginx.start(program.orElseThrow(), folder, origin.port(), bucket.port());
+        }
     }
 
     @AfterAll

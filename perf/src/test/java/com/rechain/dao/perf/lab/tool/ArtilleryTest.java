@@ -16,7 +16,7 @@ class ArtilleryTest {
     @Test
     void theTelemetryModuleIsNotLoaded() throws Exception {
         Optional<Path> node = Tools.find("node", System.getenv());
-        assumeTrue(node.isPresent(), "node is not installed");
+        assumeTrue(node.isPresent(), "needs Node: https://nodejs.org/en/download");
         Path module = Files.createDirectories(folder.resolve("node_modules/posthog-node"));
         Files.writeString(module.resolve("index.js"), "console.log('loaded')");
         Path main = folder.resolve("main.js");

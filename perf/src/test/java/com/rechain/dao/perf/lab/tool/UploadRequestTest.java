@@ -23,7 +23,7 @@ class UploadRequestTest {
     @Test
     void everyUploadIsAnotherFile() throws Exception {
         Optional<Path> node = Tools.find("node", System.getenv());
-        assumeTrue(node.isPresent(), "node is not installed");
+        assumeTrue(node.isPresent(), "needs Node: https://nodejs.org/en/download");
 
         Process process =
                 new ProcessBuilder(node.get().toString(), "--eval", SCRIPT)

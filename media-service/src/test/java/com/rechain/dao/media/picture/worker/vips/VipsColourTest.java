@@ -12,19 +12,21 @@ import com.rechain.dao.media.picture.worker.system.NativeLibrary;
 import java.awt.color.ColorSpace;
 import java.awt.color.ICC_Profile;
 import java.nio.ByteBuffer;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs where libvips is installed, as it is in the images. */
 class VipsColourTest extends ColourTest {
     private static Encoder encoder;
 
-    @BeforeAll
-    static void load() {
+    @BeforeEach
+    void load() {
         try {
-            encoder = new VipsEncoder();
+            if (encoder == null) {
+                encoder = new VipsEncoder();
+            }
         } catch (IllegalArgumentException e) {
-            abort("libvips is not installed: " + e.getMessage());
+            abort("needs libvips (apt-get install libvips42): " + e.getMessage());
         }
     }
 

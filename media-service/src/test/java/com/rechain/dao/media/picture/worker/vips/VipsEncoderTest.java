@@ -11,7 +11,7 @@ import com.rechain.dao.media.picture.worker.encoder.Encoder;
 import com.rechain.dao.media.picture.worker.encoder.EncoderTest;
 import com.rechain.dao.media.picture.worker.system.NativeLibrary;
 import java.lang.foreign.Arena;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,12 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VipsEncoderTest extends EncoderTest {
     private static Encoder encoder;
 
-    @BeforeAll
-    static void load() {
+    @BeforeEach
+    void load() {
         try {
-            encoder = new VipsEncoder();
+            if (encoder == null) {
+                encoder = new VipsEncoder();
+            }
         } catch (IllegalArgumentException e) {
-            abort("libvips is not installed: " + e.getMessage());
+            abort("needs libvips (apt-get install libvips42): " + e.getMessage());
         }
     }
 
