@@ -637,6 +637,33 @@
             </properties>
         </profile>
         <profile>
+            <!-- Keeps the reports of a run in the folder -Ddao.reports, where ./dao test counts them. -->
+            <id>reports</id>
+            <activation>
+                <property>
+                    <name>dao.reports</name>
+                </property>
+            </activation>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <artifactId>maven-surefire-plugin</artifactId>
+                            <configuration>
+                                <reportsDirectory>${dao.reports}/${project.artifactId}</reportsDirectory>
+                            </configuration>
+                        </plugin>
+                        <plugin>
+                            <artifactId>maven-failsafe-plugin</artifactId>
+                            <configuration>
+                                <reportsDirectory>${dao.reports}/${project.artifactId}</reportsDirectory>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
+        </profile>
+        <profile>
             <!-- Shows the warnings of Error Prone too, for the modules that are compiled: mvn -Padvice clean test-compile -->
             <id>advice</id>
             <properties>

@@ -13,32 +13,14 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  embedded:
-    name: everything, on the embedded servers
+  test:
+    name: ./dao test ${{ matrix.steps }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: '25'
-          cache: maven
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends nginx-light prometheus prometheus-alertmanager
-      - run: ./dao test
-      - name: keep the test reports of a failure
-        if: failure()
-        uses: actions/upload-artifact@v4
-        with:
-          name: reports-embedded
-          path: |
-            **/target/surefire-reports
-            **/target/failsafe-reports
-
-  web:
-    name: the web app, in a browser
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        steps: ['', --integration, --browser, --containers --sample, --compose]
     env:
       CHROMIUM: /usr/bin/google-chrome
     steps:
@@ -51,39 +33,15 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: '20'
-      - run: ./dao test --web
-
-  containers:
-    name: integration tests, on MySQL 9.7, Redis 8.0 and Kafka 4.1
-    runs-on: ubuntu-24.04
-    timeout-minutes: 40
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: '25'
-          cache: maven
-      - run: ./dao test --containers
-      - name: keep the test reports of a failure
+      - run: >-
+          sudo apt-get update && sudo apt-get install -y --no-install-recommends
+          imagemagick libvips42t64 nginx-light prometheus prometheus-alertmanager shellcheck
+      - run: ./dao test --strict ${{ matrix.steps }}
+      - name: keep the logs and reports of a failure
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: reports-containers
+          name: reports-${{ strategy.job-index }}
           path: |
-            **/target/surefire-reports
-            **/target/failsafe-reports
-
-  compose:
-    name: the images under docker compose
-    runs-on: ubuntu-24.04
-    timeout-minutes: 40
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: '25'
-          cache: maven
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends nginx-light
-      - run: ./dao test --compose
+            target/tests-*.log
+            target/test-reports

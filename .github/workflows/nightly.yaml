@@ -9,31 +9,24 @@ permissions:
   contents: read
 
 jobs:
-  # What .ci/run takes a sample of.
   full:
     name: ${{ matrix.name }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
         include:
+          - name: every step
+            command: ./dao test --all
           - name: all integration tests in containers
             command: ./dao test --containers -Ddao.backing.complete=true
-          - name: all images with Jib
-            command: ./dao images --jib
           - name: integration tests on a disturbed machine
             command: ./dao test --disturbed
-          - name: signing in with Keycloak
-            command: >-
-              ./dao test -Pkeycloak -pl user-service,gateway,e2e -am -DskipUnitTests -Dit.test=KeycloakIT
-              -Dfailsafe.failIfNoSpecifiedTests=false
-          - name: the load lab, all cells by all tools
-            command: ./dao perf run --tool all --type all --scenario all --scale ci
-          - name: every page of the web app, in a browser
-            command: cd web && npm ci --ignore-scripts && CHROMIUM=/usr/bin/google-chrome npm run journeys
           - name: bills of materials
             command: mvn -B -ntp package -DskipTests
+    env:
+      CHROMIUM: /usr/bin/google-chrome
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -48,13 +41,12 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: '20'
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends nginx-light prometheus prometheus-alertmanager
-      - name: install the load tools
-        if: contains(matrix.command, 'perf run')
-        run: |
-          go install go.k6.io/k6@v1.8.1
-          echo "$(go env GOPATH)/bin" >> "$GITHUB_PATH"
-          cd perf/artillery && npm ci --ignore-scripts
+      - run: >-
+          sudo apt-get update && sudo apt-get install -y --no-install-recommends
+          imagemagick libvips42t64 nginx-light prometheus prometheus-alertmanager shellcheck
+      - name: install k6
+        if: contains(matrix.command, '--all')
+        run: go install go.k6.io/k6@v1.8.1
       - run: ${{ matrix.command }}
       - name: keep reports and bills
         if: always()
@@ -62,8 +54,7 @@ jobs:
         with:
           name: nightly-${{ strategy.job-index }}
           path: |
-            **/target/surefire-reports
-            **/target/failsafe-reports
-            **/target/tests-*.log
+            target/test-reports
+            target/tests-*.log
             **/target/sbom.json
             perf/results

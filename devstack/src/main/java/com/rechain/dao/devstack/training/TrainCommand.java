@@ -40,7 +40,7 @@ public final class TrainCommand implements Callable<Integer> {
     @Option(
             names = "--for-tests",
             description =
-                    "Trains for a few seconds, and only if the build has no caches; ./dao test does so.")
+                    "Trains for a few seconds, and only if the build has no caches; later tests start faster.")
     private boolean forTests;
 
     /** Runs only this command, for {@link BackgroundTraining}. */

@@ -3,41 +3,104 @@ package com.rechain.dao.devstack.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the shell functions of {@code ./dao test} with a Maven that always ends with success. */
+/** The groups of {@code shell/groups} agree with the integration tests in the repository. */
 class TestGroupsTest {
-    private static final String SCRIPT =
-            """
-            root=$1 failures=$2
-            . ./shell/tests
-            run_maven() {
-                echo run >>"$root/runs"
-                [ "$(wc -l <"$root/runs")" -gt "$failures" ] ||
-                    echo 'at io.quarkus.test.junit.QuarkusTestExtension.throwBootFailureException'
+    private static final Path ROOT = Path.of("..");
+    private static final String SOURCES = "/src/test/java/";
+    private static final List<String> TESTS = new ArrayList<>();
+
+    private record Group(List<String> modules, List<String> patterns) {
+        boolean runs(String test) {
+            return patterns.stream().anyMatch(pattern -> finds(pattern, test))
+                    && patterns.stream()
+                            .filter(pattern -> pattern.startsWith("!"))
+                            .noneMatch(pattern -> finds(pattern.substring(1), test));
+        }
+
+        boolean finds(String pattern, String test) {
+            String expression = pattern.replace("**/", "(?:.+/)?").replace("*", "[^/]*");
+            String[] parts = test.split(SOURCES, 2);
+            return modules.contains(parts[0]) && parts[1].matches(expression + "\\.java");
+        }
+    }
+
+    @BeforeAll
+    static void findTests() throws IOException {
+        String pom = Files.readString(ROOT.resolve("pom.xml"));
+        for (var module :
+                Pattern.compile("<module>(.+)</module>").matcher(pom).results().toList()) {
+            Path folder = ROOT.resolve(module.group(1) + SOURCES);
+            try (Stream<Path> files = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
+                files.map(file -> ROOT.relativize(file).toString())
+                        .filter(file -> file.endsWith("IT.java"))
+                        .forEach(TESTS::add);
             }
-            run_test_group platform platform/service '**/*IT'
-            """;
+        }
+    }
 
-    @TempDir Path root;
+    @Test
+    void everyIntegrationTestIsInExactlyOneGroup() throws IOException {
+        List<Group> groups = groups("integration", "recorded", "slow");
+        List<Group> deployed = groups("compose", "cluster");
 
-    @ParameterizedTest(name = "{0} failed starts: {1} runs, exit code {2}")
-    @CsvSource({"0, 1, 0", "1, 2, 0", "2, 2, 1"})
-    void aGroupPassesOnlyInARunWhoseServicesHaveStarted(String failures, int runs, int exitCode)
-            throws IOException, InterruptedException {
-        Files.createDirectory(root.resolve("target"));
+        assertThat(TESTS)
+                .hasSizeGreaterThan(200)
+                .filteredOn(test -> {
+                    long runs = groups.stream().filter(group -> group.runs(test)).count();
+                    return runs > 1
+                            || (runs == 0
+                                    && deployed.stream().noneMatch(group -> group.runs(test)));
+                })
+                .isEmpty();
+    }
 
-        Process shell =
-                new ProcessBuilder("sh", "-c", SCRIPT, "sh", root.toString(), failures)
-                        .redirectErrorStream(true)
-                        .redirectOutput(root.resolve("output").toFile())
-                        .start();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "journeys",
+                "integration",
+                "recorded",
+                "slow",
+                "containers",
+                "containers-sample",
+                "vitess",
+                "vitess-sample",
+                "compose",
+                "cluster"
+            })
+    void everyPatternFindsATest(String step) throws IOException {
+        assertThat(groups(step))
+                .isNotEmpty()
+                .allSatisfy(group ->
+                        assertThat(group.patterns())
+                                .map(pattern -> pattern.replaceFirst("^!", ""))
+                                .allMatch(pattern ->
+                                        TESTS.stream()
+                                                .anyMatch(test -> group.finds(pattern, test))));
+    }
 
-        assertThat(shell.waitFor()).isEqualTo(exitCode);
-        assertThat(Files.readAllLines(root.resolve("runs"))).hasSize(runs);
+    private static List<Group> groups(String... steps) throws IOException {
+        String script =
+                ". ./shell/groups; for step in "
+                        + String.join(" ", steps)
+                        + "; do test_groups $step; done";
+        Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .map(words -> new Group(List.of(words[1].split(",")), List.of(words[2].split(","))))
+                .toList();
     }
 }

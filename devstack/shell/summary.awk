@@ -1,0 +1,33 @@
+# Sums up a run of ./dao test from lines of kind, part and text. Exits with 1 if the run has failed.
+
+function note(heading, line) {
+    if ((heading, line) in seen) return
+    seen[heading, line] = 1
+    if (++noted[heading] <= 40) notes[heading] = notes[heading] "  " line "\n"
+}
+
+function show(heading, title) {
+    if (!noted[heading]) return
+    printf "\n%s\n%s", title, notes[heading]
+    if (noted[heading] > 40) printf "  and %d more\n", noted[heading] - 40
+}
+
+{ count[$1]++; kind = $1; sub(/^test-/, "", kind) }
+kind != "ok" && kind != "passed" { note(kind, $2 ": " $3) }
+
+END {
+    passed = count["test-passed"] + count["test-unstable"]
+    skipped = count["test-skipped"] + count["test-left-out"]
+    # Options for Maven may choose no test in some groups, but not in all.
+    if (!count["ok"] && !noted["failed"] || count["empty"] && !passed) note("failed", "no test has run")
+    is_strict = strict == "true"
+    failed = noted["failed"] || (is_strict && noted["left-out"])
+    show("skipped", "Skipped, because they do not apply here:")
+    show("unstable", "Unstable, failed at first and passed when run again:")
+    show("left-out", is_strict ? "Left out, which fails this run (--strict):" : "Left out on this machine:")
+    show("failed", "Failed:")
+    printf "\nTook %s. The logs are target/tests-<name>.log.\n", took
+    printf "%s: %d passed, %d failed", failed ? "FAILED" : noted["left-out"] ? "INCOMPLETE" : "OK", passed, count["test-failed"]
+    print skipped ? ", " skipped " skipped" : ""
+    exit failed
+}

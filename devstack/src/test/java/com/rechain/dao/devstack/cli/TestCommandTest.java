@@ -1,0 +1,228 @@
+package com.rechain.dao.devstack.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Runs {@code ./dao test} on a machine without Node, shellcheck and Docker, with a Maven that ends
+ * with success and writes the given report for integration tests.
+ */
+class TestCommandTest {
+    private static final String PROGRAMS =
+            "awk cat cp cut date dirname find grep head mkdir mktemp mv rm sed seq tail touch tr wc";
+    private static final String MAVEN =
+            """
+            #!/bin/sh
+            [ "$1" != -v ] || { echo 'Apache Maven 3.9.0'; exit; }
+            here=$(dirname "$0")
+            echo "$*" >>"$here/runs"
+            report=$here/report
+            for word in "$@"; do
+                case $word in
+                    -Ddao.reports=*) reports=${word#*=} ;;
+                    -DskipITs) report=$here/unit-report ;;
+                    -Ddao.lane=*) echo run >>"$here/starts" ;;
+                esac
+            done
+            echo '[INFO] a line of Maven'
+            [ -n "$reports" ] || exit 0
+            mkdir -p "$reports/tally"
+            cp "$report" "$reports/tally/TEST-a.xml"
+            echo '[INFO] --- maven-failsafe-plugin:3.5.4:verify (default) @ tally ---'
+            if [ -f "$here/failed-starts" ] && [ "$(wc -l <"$here/starts")" -le "$(cat "$here/failed-starts")" ]; then
+                echo 'at io.quarkus.test.junit.QuarkusTestExtension.throwBootFailureException'
+            fi
+            """;
+    private static final String PASSED = "<testcase name=\"counts\" classname=\"a.VoteIT\"/>\n";
+    private static final String ABORTED =
+            """
+            <testcase name="" classname="a.EdgeIT">
+              <skipped type="org.opentest4j.TestAbortedException"><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: needs nginx
+            \tat a.EdgeIT.start(EdgeIT.java:1)
+            ]]></skipped>
+            </testcase>
+            """;
+
+    @TempDir Path root;
+    @TempDir Path bin;
+
+    private record Run(int exitCode, String output) {
+        String verdict() {
+            return output.lines().toList().getLast();
+        }
+    }
+
+    @BeforeEach
+    void aCloneAndAMachine() throws IOException {
+        Files.copy(Path.of("../dao"), root.resolve("dao"));
+        Path shell = Files.createDirectories(root.resolve("devstack/shell"));
+        try (Stream<Path> files = Files.list(Path.of("shell"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, shell.resolve(file.getFileName()));
+            }
+        }
+        for (String program : PROGRAMS.split(" ", -1)) {
+            Files.createSymbolicLink(bin.resolve(program), onThePath(program));
+        }
+        assertThat(Files.writeString(bin.resolve("mvn"), MAVEN).toFile().setExecutable(true))
+                .isTrue();
+        Files.writeString(bin.resolve("unit-report"), PASSED + PASSED);
+        report(PASSED);
+    }
+
+    @Test
+    void aRunHasALineForEachModuleAndGroupAndNamesWhatTheMachineLacks() throws Exception {
+        Run run = test();
+
+        assertThat(run.output())
+                .containsPattern("tally +2 passed")
+                .containsPattern("journeys +ok .* 1 passed")
+                .contains("web-unit: needs Node 20", "apt-get install shellcheck")
+                .doesNotContain("a line of Maven");
+        assertThat(root.resolve("target/tests-journeys.log")).content().contains("a line of Maven");
+        assertThat(run.verdict()).isEqualTo("INCOMPLETE: 3 passed, 0 failed");
+        assertThat(run.exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--strict", "--web-unit", "--browser", "--containers", "--compose", "--cluster"})
+    void aStepThatIsDueAndCannotRunFails(String option) throws Exception {
+        Run run = test(option);
+
+        assertThat(run.output()).contains(": needs ");
+        assertThat(run.verdict()).startsWith("FAILED: ");
+        assertThat(run.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void aTestThatGivesUpIsNamedAndFailsAStrictRun() throws Exception {
+        report(PASSED + ABORTED);
+
+        Run usual = test("--journeys");
+        Run strict = test("--journeys", "--strict");
+
+        assertThat(usual.output()).contains("journeys: EdgeIT: needs nginx\n");
+        assertThat(usual.verdict()).isEqualTo("INCOMPLETE: 1 passed, 0 failed, 1 skipped");
+        assertThat(usual.exitCode()).isZero();
+        assertThat(strict.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void aClassThatGivesUpAsAWholeFailsAStrictRun() throws Exception {
+        report(PASSED + "<testsuite name=\"a.ProviderIT\">\n</testsuite>\n");
+
+        Run run = test("--journeys", "--strict");
+
+        assertThat(run.output()).contains("a.ProviderIT: none of its tests has run");
+        assertThat(run.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void skippedAndUnstableTestsAreNamedAndPass() throws Exception {
+        report(
+                """
+                <testcase name="a" classname="a.SlowIT">
+                  <skipped message="covered elsewhere"/>
+                </testcase>
+                <testcase name="races" classname="a.RaceIT">
+                  <flakyFailure message="late"/>
+                  <system-out><![CDATA[printed:
+                <failure message="only text"/>
+                ]]></system-out>
+                </testcase>
+                """);
+
+        Run run = test("--strict", "--journeys");
+
+        assertThat(run.output()).contains("journeys: covered elsewhere", "journeys: RaceIT races");
+        assertThat(run.verdict()).isEqualTo("OK: 1 passed, 0 failed, 1 skipped");
+    }
+
+    @Test
+    void aFailedTestFailsTheRunWhateverMavenSays() throws Exception {
+        report(
+                """
+                <testcase name="counts" classname="a.VoteIT">
+                  <failure message="expected: &lt;3&gt;"/>
+                </testcase>
+                """);
+
+        Run run = test("--journeys");
+
+        assertThat(run.output()).contains("journeys: VoteIT counts: expected: <3>");
+        assertThat(run.verdict()).isEqualTo("FAILED: 0 passed, 1 failed");
+        assertThat(run.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void aRunWithoutTestsFails() throws Exception {
+        report("");
+
+        assertThat(test("--journeys").exitCode()).isEqualTo(1);
+        assertThat(test("--integration", "-Dit.test=MisspeltIT").output())
+                .contains("no test has run");
+    }
+
+    @Test
+    void theRecordedStatementsAreComparedAfterAllOtherGroups() throws Exception {
+        assertThat(test("--integration").verdict()).isEqualTo("OK: 11 passed, 0 failed");
+
+        assertThat(Files.readAllLines(bin.resolve("runs")).getLast())
+                .contains("-Ddao.lane=-statements");
+    }
+
+    @ParameterizedTest(name = "{0} failed starts: {1} runs, exit code {2}")
+    @CsvSource({"0, 1, 0", "1, 2, 0", "2, 2, 1"})
+    void aGroupPassesOnlyInARunWhoseServicesHaveStarted(String failures, int runs, int exitCode)
+            throws Exception {
+        Files.writeString(bin.resolve("failed-starts"), failures);
+
+        assertThat(test("--journeys").exitCode()).isEqualTo(exitCode);
+        assertThat(Files.readAllLines(bin.resolve("starts"))).hasSize(runs);
+    }
+
+    @Test
+    void optionsForMavenGoToMaven() throws Exception {
+        assertThat(test("-pl", "tally").output()).contains("a line of Maven");
+        assertThat(bin.resolve("runs")).content().endsWith(" verify -pl tally\n");
+        assertThat(test("--java", "--integraton").exitCode()).isEqualTo(2);
+    }
+
+    private void report(String testCases) throws IOException {
+        Files.writeString(bin.resolve("report"), testCases);
+    }
+
+    private Run test(String... options) throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of("sh", root.resolve("dao").toString(), "test"));
+        command.addAll(List.of(options));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().clear();
+        builder.environment().put("PATH", bin.toString());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process shell = builder.start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Run(shell.waitFor(), output);
+    }
+
+    private static Path onThePath(String program) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow();
+    }
+}
