@@ -1,18 +1,9 @@
 // Writes the types of the API from its contracts: `npm run types`.
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import openapiTS, { astToString } from "openapi-typescript";
-import { parse } from "yaml";
+import { CONTRACT_NAMES, readContract } from "./sources.mjs";
 
-const CONTRACTS = [
-  "user-service",
-  "proposal-service",
-  "voting-service",
-  "notification-service",
-  "media-service",
-  "gateway",
-];
-const contracts = fileURLToPath(new URL("../../contracts/openapi/", import.meta.url));
 const target = fileURLToPath(new URL("../src/api/contracts/", import.meta.url));
 
 /**
@@ -33,9 +24,8 @@ function forBrowsers(contract) {
 /** The file of each contract and its content. */
 export async function generate() {
   const files = new Map();
-  for (const name of CONTRACTS) {
-    const contract = parse(await readFile(`${contracts}${name}.yaml`, "utf8"));
-    const tree = await openapiTS(forBrowsers(contract), { alphabetize: true, emptyObjectsUnknown: true });
+  for (const name of CONTRACT_NAMES) {
+    const tree = await openapiTS(forBrowsers(readContract(name)), { alphabetize: true, emptyObjectsUnknown: true });
     files.set(
       `${target}${name.replace("-service", "")}.ts`,
       `// Generated from contracts/openapi/${name}.yaml by \`npm run types\`. Do not edit.\n\n${astToString(tree)}`,

@@ -1,5 +1,7 @@
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
+import { idOf } from "../mock/data.mjs";
+import { Refusal } from "../mock/server.mjs";
 import { expectAccessible, journey } from "./journey";
 
 const { open, mock } = journey();
@@ -58,7 +60,8 @@ describe("the start page", () => {
   it("says so when all is done", async () => {
     const page = await open("/", {
       as: "ada",
-      before: (one) => one.route("**/pending-votes*", (route) => route.fulfill({ json: { items: [] } })),
+      before: (one) =>
+        one.route("**/pending-votes*", (route) => route.fulfill({ json: { items: [], nextCursor: null } })),
     });
 
     await page.getByText("You have voted on everything").waitFor();
@@ -67,7 +70,7 @@ describe("the start page", () => {
 
   it("says so when no public vote is open", async () => {
     const page = await open("/", {
-      before: (one) => one.route("**/proposals?*", (route) => route.fulfill({ json: { items: [] } })),
+      before: (one) => one.route("**/proposals?*", (route) => route.fulfill({ json: { items: [], nextCursor: null } })),
     });
 
     await page.getByText("No public vote is open right now").waitFor();
@@ -124,7 +127,7 @@ describe("the start page", () => {
             ? route.fulfill({
                 status: 503,
                 headers: { "Retry-After": "4", "Content-Type": "application/problem+json" },
-                body: JSON.stringify({ code: "unavailable", detail: "" }),
+                body: JSON.stringify(new Refusal(503, "unavailable").answer),
               })
             : route.continue(),
         ),
@@ -141,7 +144,7 @@ describe("the start page", () => {
     const { data } = mock();
     const example = data.proposals.slice(0, 1);
     data.proposals.push(
-      ...Array.from({ length: 1000 }, (_, i) => example.map((one) => ({ ...one, id: `many-${i}` }))).flat(),
+      ...Array.from({ length: 1000 }, (_, i) => example.map((one) => ({ ...one, id: idOf(`many-${i}`) }))).flat(),
     );
     const page = await open("/", { as: "ada" });
 

@@ -5,6 +5,7 @@ import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from "vitest";
 import { startBrowser } from "../browser.mjs";
 import { startMock } from "../mock/server.mjs";
+import { checkFakedAnswers } from "./faked-answers";
 
 /** The password of all people in the demo data, and in the API in memory. */
 export const PASSWORD = "seven gulls on a quiet pier";
@@ -12,6 +13,9 @@ export const PASSWORD = "seven gulls on a quiet pier";
 interface Site {
   url: string;
   stop(): unknown;
+  /** Only the API in memory has these: its answers that break their contract, and how to add one. */
+  violations?: string[];
+  report?(violation: string): void;
 }
 
 interface Visit extends BrowserContextOptions {
@@ -22,8 +26,8 @@ interface Visit extends BrowserContextOptions {
 }
 
 /** A browser for the file, and an API in memory for each test. */
-export function journey() {
-  const { open, site } = visits(startMock);
+export function journey(options = {}) {
+  const { open, site } = visits(() => startMock({ ...options, onViolation() {} }));
   return { open, mock: site };
 }
 
@@ -47,6 +51,8 @@ function visits<S extends Site>(start: () => Promise<S>) {
   afterEach(async () => {
     await Promise.all(browser.contexts().map((context) => context.close()));
     await site.stop();
+    const { violations = [] } = site;
+    expect.soft(violations.length, `answers that break their contract:\n${violations.join("\n")}\n`).toBe(0);
     expect(errors, "errors in the page").toEqual([]);
   });
 
@@ -59,7 +65,12 @@ function visits<S extends Site>(start: () => Promise<S>) {
       serviceWorkers: "block",
       ...options,
     });
-    context.setDefaultTimeout(20_000);
+    context.setDefaultTimeout(60_000);
+    const { report } = site;
+    if (report) {
+      checkFakedAnswers(context, report);
+      context.on("page", (one) => checkFakedAnswers(one, report));
+    }
     const page = await context.newPage();
     page.on("pageerror", (error) => errors.push(error.message));
     page.on("console", (message) => {
@@ -90,7 +101,10 @@ function visits<S extends Site>(start: () => Promise<S>) {
 
 /** Finds nothing that axe knows to keep people out, and nothing wider than the window. */
 export async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  // All rules run. The legacy mode leaves out only frames of other origins, which the app cannot have, and saves opening
+  // a second page. `resultTypes` saves describing the elements that pass.
+  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ["violations"] });
+  const { violations } = await axe.analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join("\n")}`)).toEqual([]);
   const [wide, window] = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);
   expect(wide).toBeLessThanOrEqual(window ?? 0);

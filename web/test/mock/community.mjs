@@ -1,6 +1,6 @@
 // Who belongs to the spaces, as what, and by which rules they decide. All routes read it here.
 import { idOf } from "./data.mjs";
-import { Refusal, signedIn } from "./server.mjs";
+import { created, Refusal, signedIn } from "./server.mjs";
 
 const DAY = 86_400;
 
@@ -178,12 +178,13 @@ export function runSpaceOf(data, asked) {
   return space;
 }
 
-/** Adds somebody to a space. They no longer wait for anything there. */
+/** Adds somebody to a space. They no longer wait for anything there. Answers 200 if they were a member already. */
 export function join(data, spaceId, userId, { role = "MEMBER", weight = "1" } = {}) {
-  const member = memberOf(data, spaceId, userId) ?? { userId, role, weight, joinedAt: data.at(0) };
+  const before = memberOf(data, spaceId, userId);
+  const member = before ?? { userId, role, weight, joinedAt: data.at(0) };
   data.members.set(spaceId, [...others(data.members.get(spaceId), userId), member]);
   data.requests = data.requests.filter((one) => one.spaceId !== spaceId || one.userId !== userId);
-  return named(data, member);
+  return before ? named(data, member) : created(named(data, member));
 }
 
 export function leave(data, spaceId, userId) {
@@ -193,7 +194,7 @@ export function leave(data, spaceId, userId) {
 const others = (members = [], userId) => members.filter((one) => one.userId !== userId);
 
 /** Something about a person, with their name. */
-export function named(data, about) {
+export function named(data, { spaceId, ...about }) {
   const { handle, displayName, avatar } = data.people.find(({ id }) => id === about.userId);
   return { ...about, handle, displayName, avatar };
 }

@@ -1,6 +1,8 @@
 // Pictures for the API in memory: some are painted, others are uploaded. None is ever resized.
 import { createHash } from "node:crypto";
 import { crc32, deflateSync } from "node:zlib";
+import jpeg from "jpeg-js";
+import { PNG } from "pngjs";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyz234567";
 
@@ -60,6 +62,17 @@ export function addFile(data, place, bytes, name = "picture.png") {
   const key = keyOf(place, bytes, shape);
   data.files.set(key, { spaceId: place, bytes, contentType, name });
   return key;
+}
+
+const converted = new Map();
+
+/** The platform takes PNG, but serves only JPEG and WebP. */
+export function asServed(key, file) {
+  if (file.contentType !== "image/png") {
+    return file;
+  }
+  converted.set(key, converted.get(key) ?? jpeg.encode(PNG.sync.read(file.bytes), 85).data);
+  return { ...file, contentType: "image/jpeg", bytes: converted.get(key) };
 }
 
 /** What a file is by its first bytes; null for all that the platform refuses. */

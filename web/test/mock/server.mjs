@@ -1,14 +1,19 @@
 // A stand-in for the platform: serves the built site and answers like the API, from data in memory.
 // `npm start` runs it with a fresh build at each reload. Journeys start one each.
+// Every answer of the API is compared with the contracts.
 
 import { readdir, readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
+import { checkResponse, findRoute, isApi, parseRoute } from "./contracts.mjs";
 import { createData } from "./data.mjs";
+import { ALWAYS, headersOfFile, OF_UPLOADS } from "./headers.mjs";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
-const site = join(here, "../../dist");
+const DIST = join(here, "../../dist");
+/** The page of the OpenID Connect provider. */
+export const PROVIDER = "/example-provider";
 const TYPES = {
   ".css": "text/css",
   ".html": "text/html",
@@ -17,10 +22,14 @@ const TYPES = {
   ".map": "application/json",
   ".png": "image/png",
   ".svg": "image/svg+xml",
+  ".txt": "text/plain",
   ".webmanifest": "application/manifest+json",
 };
-/** The same as the gateway's, so that a page that breaks it is found here. */
-const POLICY = "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+const DOWNLOAD_TYPES = {
+  ".csv": "text/csv; charset=utf-8",
+  ".xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+  ".zip": "application/zip",
+};
 
 /** What a handler throws to answer with an error: `throw new Refusal(409, "space-closed")`. */
 export class Refusal extends Error {
@@ -44,34 +53,61 @@ export class Picture {
   }
 }
 
-/** What a handler returns to lead to another page. */
-export class Redirect {
-  constructor(address) {
-    this.address = address;
+/** What a handler returns for a status other than 200 and 204. */
+class Reply {
+  constructor(status, body) {
+    Object.assign(this, { status, body });
   }
 }
 
-/** Starts a platform of its own on a free port. `beforePage` runs before each page is served. */
-export async function startMock({ port = 0, beforePage = () => {} } = {}) {
+export const created = (body) => new Reply(201, body);
+export const accepted = (body) => new Reply(202, body);
+
+/**
+ * Starts a platform of its own on a free port. `beforePage` runs before each page is served. Answers that break their
+ * contract are sent all the same; they are listed in `violations` and passed to `onViolation`.
+ */
+export async function startMock({ port = 0, site = DIST, beforePage = () => {}, onViolation = console.error } = {}) {
   const data = createData();
   const routes = await allRoutes(data);
+  const violations = [];
+  const report = (violation) => {
+    if (!violations.includes(violation)) {
+      violations.push(violation);
+      onViolation(`Contract violation: ${violation}`);
+    }
+  };
   const server = createServer(async (request, response) => {
     const url = new URL(request.url, "http://localhost");
+    response.setHeaders(new Headers(ALWAYS));
     try {
-      if (/^\/(api|images|files)\//.test(url.pathname)) {
-        await answer(routes, data, request, url, response);
+      if (isApi(url.pathname)) {
+        checkResponse(request.method, url.pathname, response, report);
+        await answer(routes, data, request, url, response, report);
+      } else if (url.pathname === PROVIDER) {
+        // The provider knows Mei, and asks nothing.
+        response.writeHead(303, { Location: `${address()}/signing-in#code=mei&state=1` }).end();
       } else {
-        await serve(url.pathname, request, response, beforePage);
+        await serve(site, url.pathname, request, response, beforePage);
       }
     } catch (cause) {
-      send(response, 500, { code: "internal-error", status: 500, detail: String(cause) });
-      console.error(cause);
+      // A page that is closed while it sends a body gets no answer.
+      if (request.errored === null) {
+        report(`${request.method} ${url.pathname} 500: the mock failed with ${cause}`);
+        const { answer: problem } = new Refusal(500, "internal-error", { detail: String(cause) });
+        send(response, 500, problem, "application/problem+json");
+        console.error(cause);
+      }
     }
   });
+  const address = () => `http://localhost:${server.address().port}`;
   await new Promise((done) => server.listen(port, "127.0.0.1", done));
   return {
     data,
-    url: `http://localhost:${server.address().port}`,
+    routes,
+    violations,
+    report,
+    url: address(),
     stop: () => {
       server.closeAllConnections();
       return new Promise((done) => server.close(done));
@@ -83,32 +119,25 @@ export async function startMock({ port = 0, beforePage = () => {} } = {}) {
 async function allRoutes(data) {
   const files = (await readdir(join(here, "routes"))).filter((file) => file.endsWith(".mjs"));
   const tables = await Promise.all(files.map((file) => import(new URL(`routes/${file}`, import.meta.url).href)));
-  return (
-    tables
-      .flatMap((table) => Object.entries(table.default(data)))
-      .map(([name, handle]) => {
-        const [method, path] = name.split(" ");
-        const pattern = new RegExp(`^${path.replace(/\{(\w+)\}/g, "(?<$1>[^/]+)")}$`);
-        return { method, pattern, handle, places: path.split("{").length };
-      })
-      // Those with fewer places are more exact.
-      .sort((a, b) => a.places - b.places)
-  );
+  return tables
+    .flatMap((table) => Object.entries(table.default(data)))
+    .map(([name, handle]) => ({ ...parseRoute(name), handle }));
 }
 
-async function answer(routes, data, request, url, response) {
+async function answer(routes, data, request, url, response, report) {
   const chunks = [];
   for await (const chunk of request) {
     chunks.push(chunk);
   }
   const bytes = Buffer.concat(chunks);
   const text = bytes.toString();
-  const route = routes.find(({ method, pattern }) => method === request.method && pattern.test(url.pathname));
+  const route = findRoute(routes, request.method, url.pathname);
   const params = route?.pattern.exec(url.pathname)?.groups ?? {};
   const token = request.headers.authorization?.replace("Bearer ", "");
   const me = data.people.find((person) => person.id === token) ?? null;
   try {
     if (route === undefined) {
+      report(`${request.method} ${url.pathname} 404: the mock does not have this route`);
       throw new Refusal(404, "not-found");
     }
     const isJson = request.headers["content-type"]?.includes("json");
@@ -120,14 +149,16 @@ async function answer(routes, data, request, url, response) {
         throw new Refusal(406, "not-acceptable");
       }
       response.setHeader("Content-Disposition", `attachment; filename="${result.name}"`);
+      response.setHeader("Content-Type", DOWNLOAD_TYPES[extname(result.name)]);
       response.end(result.content);
     } else if (result instanceof Picture) {
       const { contentType, bytes: content } = result.file;
       const kind = contentType === "application/pdf" ? { "Content-Disposition": "attachment" } : {};
+      response.setHeaders(new Headers(OF_UPLOADS));
       response.writeHead(200, { "Content-Type": contentType, "Cache-Control": "public, max-age=31536000", ...kind });
       response.end(content);
-    } else if (result instanceof Redirect) {
-      response.writeHead(303, { Location: result.address }).end();
+    } else if (result instanceof Reply) {
+      send(response, result.status, result.body);
     } else {
       send(response, result === undefined ? 204 : 200, result);
     }
@@ -145,7 +176,7 @@ function send(response, status, body, type = "application/json") {
   response.end(body === undefined ? undefined : JSON.stringify(body));
 }
 
-async function serve(path, request, response, beforePage) {
+async function serve(site, path, request, response, beforePage) {
   const isPage = extname(path) === "";
   if (isPage && !request.headers.accept?.includes("text/html")) {
     send(response, 200, { note: "The gateway has another page for programs." });
@@ -164,7 +195,7 @@ async function serve(path, request, response, beforePage) {
   response.writeHead(200, {
     "Content-Type": `${TYPES[extname(file)] ?? "application/octet-stream"}; charset=utf-8`,
     "Cache-Control": isFinal ? "public, max-age=31536000, immutable" : "no-cache",
-    "Content-Security-Policy": POLICY,
+    ...headersOfFile(extname(file)),
   });
   response.end(content);
 }

@@ -1,7 +1,9 @@
 // The account of the person who asks: profile, address, sessions, tokens, data.
-import { pageOf, Refusal, signedIn } from "../server.mjs";
+import { accepted, created, Download, pageOf, Refusal, signedIn } from "../server.mjs";
+import { accountView } from "../views.mjs";
 import { passwordCheck } from "./auth.mjs";
 
+const EMPTY_ZIP = Buffer.from("PK\x05\x06".padEnd(22, "\0"));
 const AGENTS = [
   "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/141.0.0.0 Safari/537.36",
   "Mozilla/5.0 (Android 15; Mobile; rv:143.0) Gecko/143.0 Firefox/143.0",
@@ -41,7 +43,7 @@ export default (data) => {
     "GET /api/v1/users/me": (asked) => {
       const me = signedIn(asked);
       asked.response.setHeader("ETag", tagOf(me));
-      return me;
+      return accountView(me);
     },
     "PATCH /api/v1/users/me": (asked) => {
       const me = signedIn(asked);
@@ -50,7 +52,7 @@ export default (data) => {
       }
       Object.assign(me, asked.body, { updatedAt: new Date().toISOString() });
       asked.response.setHeader("ETag", tagOf(me));
-      return me;
+      return accountView(me);
     },
     "DELETE /api/v1/users/me": (asked) => {
       const me = signedIn(asked);
@@ -59,16 +61,16 @@ export default (data) => {
       }
       data.people.splice(data.people.indexOf(me), 1);
     },
-    "GET /api/v1/users/me/data": (asked) => {
-      const { handle } = signedIn(asked);
-      asked.response.setHeader("Content-Disposition", `attachment; filename="data-${handle}.zip"`);
-      return { this: "would be a ZIP file" };
+    "GET /api/v1/users/me/data": (asked) => new Download(`data-${signedIn(asked).handle}.zip`, EMPTY_ZIP),
+    "PUT /api/v1/users/me/email": (asked) => {
+      checkPassword(asked);
+      return accepted();
     },
-    "PUT /api/v1/users/me/email": checkPassword,
     "POST /api/v1/users/me/email/confirmation": (asked) => {
       if (signedIn(asked).emailVerifiedAt !== null) {
         throw new Refusal(409, "state-conflict");
       }
+      return accepted();
     },
     "GET /api/v1/auth/sessions": (asked) => signedIn(asked) && pageOf(sessions, asked.query),
     "DELETE /api/v1/auth/sessions": () => void sessions.splice(1),
@@ -81,7 +83,7 @@ export default (data) => {
       const times = { createdAt: data.at(0), expiresAt: data.at(expiresInDays * 24), lastUsedAt: null };
       const details = { id, name, scope, ...times };
       tokens.unshift(details);
-      return { token: "dao_3vQ8mZ1xW7kT5nR2pL9sD4fG6hJ0bC", details };
+      return created({ token: "dao_3vQ8mZ1xW7kT5nR2pL9sD4fG6hJ0bC", details });
     },
     "DELETE /api/v1/users/me/tokens/{id}": (asked) => remove(tokens, asked),
   };

@@ -1,6 +1,7 @@
 // Signing in. `grace` has a second factor: the code is 123456. Everybody's password is that of the demo data.
 import { idOf } from "../data.mjs";
-import { Redirect, Refusal, signedIn } from "../server.mjs";
+import { accepted, created, PROVIDER, Refusal, signedIn } from "../server.mjs";
+import { accountView } from "../views.mjs";
 
 const PASSWORD = "seven gulls on a quiet pier";
 
@@ -17,7 +18,7 @@ export function passwordCheck(data) {
 export default (data) => {
   const begin = (user, response) => {
     response.setHeader("Set-Cookie", `session=${user.id}; Path=/api/v1/auth; HttpOnly; SameSite=Strict`);
-    return { accessToken: user.id, tokenType: "Bearer", expiresIn: 600, user };
+    return { accessToken: user.id, tokenType: "Bearer", expiresIn: 600, user: accountView(user) };
   };
   const checkPassword = passwordCheck(data);
   const find = ({ email, handle }) => data.people.find((one) => one.email === email || one.handle === handle);
@@ -54,13 +55,12 @@ export default (data) => {
       response.setHeader("Set-Cookie", "session=; Path=/api/v1/auth; Max-Age=0");
     },
     "GET /api/v1/auth/oidc": () => ({ offered: true, name: "Harbour ID" }),
-    // The provider knows Mei, and asks nothing.
+    // Under another origin, as a real provider is.
     "POST /api/v1/auth/oidc/begin": ({ request }) => ({
-      url: `http://${request.headers.host}/api/v1/auth/example-provider`,
+      url: `http://127.0.0.1:${request.socket.localPort}${PROVIDER}`,
     }),
-    "GET /api/v1/auth/example-provider": () => new Redirect("/signing-in#code=mei&state=1"),
     "POST /api/v1/auth/oidc/finish": ({ body, response }) => begin(find({ handle: body.code }), response),
-    "POST /api/v1/auth/forgot-password": () => {},
+    "POST /api/v1/auth/forgot-password": () => accepted(),
     "POST /api/v1/auth/register": ({ body }) => {
       if (data.people.some(({ handle }) => handle === body.handle)) {
         throw new Refusal(409, "handle-taken");
@@ -75,10 +75,10 @@ export default (data) => {
       }
       const now = data.at(0);
       const more = { emailVerifiedAt: null, timeZone: null, status: "ACTIVE", createdAt: now, updatedAt: now };
-      const person = { id: idOf(body.handle), weight: "1", ...profile, ...more };
+      const person = { id: idOf(body.handle), weight: "1", avatar: null, locale: null, ...profile, ...more };
       data.people.push(person);
       data.passwords.set(person.id, password);
-      return person;
+      return created(accountView(person));
     },
     "POST /api/v1/auth/change-password": (asked) => {
       checkPassword(asked);

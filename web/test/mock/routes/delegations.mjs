@@ -44,7 +44,7 @@ export default (data) => {
         .filter(({ edges }) => edges.length > 0)
         .map(({ userId, edges }) => ({ userId, delegators: edges.length, received: sum(edges) }))
         .sort((a, b) => Number(b.received) - Number(a.received));
-      return pageOf(ranking, asked.query);
+      return { items: pageOf(ranking, asked.query).items };
     },
     [`GET ${SPACE}/delegations`]: (asked) => given(spaceOf(data, asked).id, signedIn(asked)),
     [`PUT ${SPACE}/delegations`]: (asked) => {

@@ -2,7 +2,7 @@
 import { exampleComments, reportedComments } from "../comment-examples.mjs";
 import { find } from "../community.mjs";
 import { idOf } from "../data.mjs";
-import { pageOf, Refusal, signedIn } from "../server.mjs";
+import { created, pageOf, Refusal, signedIn } from "../server.mjs";
 
 const COMMENT = "/api/v1/proposals/{id}/comments/{commentId}";
 
@@ -56,7 +56,7 @@ export default (data) => {
         texts: [{ revision: 1, body: body.body, writtenAt: now }],
       };
       of(params.id).push(comment);
-      return view(comment);
+      return created(view(comment));
     },
     [`PUT ${COMMENT}`]: (asked) => {
       const comment = wanted(asked);

@@ -1,6 +1,7 @@
 // Passkeys, the authenticator app (its code is 123456), recovery codes and identities at the provider.
 import { randomBytes } from "node:crypto";
-import { pageOf, Refusal, signedIn } from "../server.mjs";
+import { created, pageOf, Refusal, signedIn } from "../server.mjs";
+import { accountView } from "../views.mjs";
 import { passwordCheck } from "./auth.mjs";
 
 const CODES = Array.from({ length: 10 }, (_, i) => `${i}k7m2-q9x4${"bcdfghjkmn"[i]}`);
@@ -49,7 +50,7 @@ export default (data) => {
         throw new Refusal(401, "invalid-passkey");
       }
       response.setHeader("Set-Cookie", `session=${user.id}; Path=/api/v1/auth; HttpOnly; SameSite=Strict`);
-      return { accessToken: user.id, tokenType: "Bearer", expiresIn: 600, user };
+      return { accessToken: user.id, tokenType: "Bearer", expiresIn: 600, user: accountView(user) };
     },
     "POST /api/v1/auth/passkey-options": (asked) => {
       const { id, handle, displayName } = recently(asked);
@@ -71,7 +72,7 @@ export default (data) => {
       const id = `00000000-0000-7000-8000-0000000002${String(passkeys.size).padStart(2, "0")}`;
       const passkey = { id, name, synced: false, createdAt: data.at(0), lastUsedAt: null, owner: me.id };
       passkeys.set(credential.id, passkey);
-      return { passkey: shown(passkey), recoveryCodes: codesFor(me) };
+      return created({ passkey: shown(passkey), recoveryCodes: codesFor(me) });
     },
     "PUT /api/v1/auth/passkeys/{id}": (asked) => shown(Object.assign(byId(asked), { name: asked.body.name })),
     "DELETE /api/v1/auth/passkeys/{id}": (asked) => {
@@ -115,7 +116,7 @@ export default (data) => {
         lastUsedAt: null,
       };
       identities.push(identity);
-      return identity;
+      return created(identity);
     },
     "DELETE /api/v1/users/me/identities/{id}": () => void identities.pop(),
   };

@@ -1,9 +1,11 @@
 // Invitations: those who run a space send them, others answer them. An open link has a token.
 import { find, invitation, join, runSpaceOf } from "../community.mjs";
-import { pageOf, Refusal, signedIn } from "../server.mjs";
+import { created, pageOf, Refusal, signedIn } from "../server.mjs";
+import { offeredSpaceView } from "../views.mjs";
 
 const SPACE = "/api/v1/spaces/{idOrSlug}";
 const MINE = "/api/v1/users/me/invitations";
+const STATES = ["PENDING", "ACCEPTED", "DECLINED", "EXPIRED", "REVOKED"];
 const ADDRESS = /^[^@\s]+@[^@\s]+\.[^@\s]+$/;
 
 export default (data) => {
@@ -17,9 +19,9 @@ export default (data) => {
   const received = ({ id, spaceId, role, message, invitedBy, sentAt, expiresAt }) => {
     const space = data.spaces.find((one) => one.id === spaceId);
     const by = data.people.find((one) => one.id === invitedBy);
-    return { id, space, role, message, invitedBy: by?.displayName ?? null, sentAt, expiresAt };
+    return { id, space: offeredSpaceView(space), role, message, invitedBy: by?.displayName, sentAt, expiresAt };
   };
-  const send = (space, invitedBy, { openLink, email, handle, userId, role, weight, message = "" }) => {
+  const send = (space, invitedBy, { openLink, email, handle, userId, role = "MEMBER", weight, message = "" }) => {
     const person = data.people.find((one) => one.id === userId || one.handle === handle);
     if (handle && person === undefined) {
       throw new Refusal(404, "not-found");
@@ -47,10 +49,12 @@ export default (data) => {
     [`GET ${SPACE}/invitations`]: (asked) => {
       const { id } = runSpaceOf(data, asked);
       const state = asked.query.get("state");
-      const found = data.invitations.filter((one) => one.spaceId === id && (state === null || one.state === state));
-      return pageOf(found.map(sent), asked.query);
+      const all = data.invitations.filter((one) => one.spaceId === id);
+      const found = all.filter((one) => state === null || one.state === state);
+      const counts = STATES.map((name) => [name.toLowerCase(), all.filter((one) => one.state === name).length]);
+      return { ...pageOf(found.map(sent), asked.query), counts: Object.fromEntries(counts) };
     },
-    [`POST ${SPACE}/invitations`]: (asked) => send(runSpaceOf(data, asked), asked.me.id, asked.body),
+    [`POST ${SPACE}/invitations`]: (asked) => created(send(runSpaceOf(data, asked), asked.me.id, asked.body)),
     [`DELETE ${SPACE}/invitations/{invitationId}`]: (asked) => {
       Object.assign(ofSpace(asked), { state: "REVOKED" });
     },

@@ -1,6 +1,7 @@
 // The members of a space, for all who see it and for those who run it.
 import { find, join, leave, memberOf, named, plain, runSpaceOf, spaceOf } from "../community.mjs";
-import { Download, pageOf } from "../server.mjs";
+import { created, Download, pageOf, signedIn } from "../server.mjs";
+import { publicAccountView } from "../views.mjs";
 import { workbook } from "../workbook.mjs";
 
 const SPACE = "/api/v1/spaces/{idOrSlug}";
@@ -29,7 +30,9 @@ export default (data) => {
   ];
   return {
     "GET /api/v1/users": ({ query }) => ({
-      items: data.people.filter(({ id, handle }) => query.getAll("id").includes(id) || query.get("handle") === handle),
+      items: data.people
+        .filter(({ id, handle }) => query.getAll("id").includes(id) || query.get("handle") === handle)
+        .map(publicAccountView),
     }),
     [`GET ${SPACE}/members`]: (asked) => {
       const q = plain(asked.query.get("q") ?? "");
@@ -62,7 +65,7 @@ export default (data) => {
       const { userId, reason } = asked.body;
       leave(data, spaceId, userId);
       data.bans.push({ spaceId, userId, reason, bannedBy: asked.me.id, bannedAt: data.at(0) });
-      return named(data, data.bans.at(-1));
+      return created(named(data, data.bans.at(-1)));
     },
     [`DELETE ${SPACE}/bans/{userId}`]: (asked) => {
       data.bans.splice(data.bans.indexOf(find(data.bans, isOf(runSpaceOf(data, asked), asked.params))), 1);
@@ -77,11 +80,16 @@ export default (data) => {
     },
     [`POST ${SPACE}/join-requests`]: (asked) => {
       const { id: spaceId } = spaceOf(data, asked);
-      data.requests.push({ spaceId, userId: asked.me.id, message: asked.body.message ?? "", askedAt: data.at(0) });
-      return named(data, data.requests.at(-1));
+      data.requests.push({
+        spaceId,
+        userId: signedIn(asked).id,
+        message: asked.body.message ?? "",
+        askedAt: data.at(0),
+      });
+      return created(named(data, data.requests.at(-1)));
     },
     [`DELETE ${SPACE}/join-requests/me`]: (asked) => {
-      const mine = isOf(spaceOf(data, asked), { userId: asked.me.id });
+      const mine = isOf(spaceOf(data, asked), { userId: signedIn(asked).id });
       data.requests = data.requests.filter((one) => !mine(one));
     },
     [`POST ${SPACE}/join-requests/{userId}/admit`]: (asked) => {

@@ -1,7 +1,8 @@
 // The pages of those who run the platform. Ada is one of them.
 import { memberOf } from "../community.mjs";
 import { idOf } from "../data.mjs";
-import { pageOf, Refusal, signedIn } from "../server.mjs";
+import { created, pageOf, Refusal, signedIn } from "../server.mjs";
+import { platformSpaceView } from "../views.mjs";
 
 const ROOT = "/api/v1/operator";
 
@@ -56,10 +57,11 @@ export default (data) => {
     }
     return me;
   };
-  const accountOf = ({ id, handle, displayName, createdAt }) => ({
+  const accountOf = ({ id, handle, displayName, avatar, createdAt }) => ({
     id,
     handle,
     displayName,
+    avatar,
     emailConfirmed: handle !== "newcomer",
     status: data.suspensions.has(id) ? "SUSPENDED" : "ACTIVE",
     createdAt,
@@ -67,7 +69,8 @@ export default (data) => {
     suspension: data.suspensions.get(id) ?? null,
   });
   const account = ({ userId }) => accountOf(data.people.find(({ id }) => id === userId));
-  const spaceOf = (space) => ({ members: data.members.get(space.id).length, closedAt: null, ...space });
+  const spaceOf = (space) =>
+    platformSpaceView({ members: data.members.get(space.id).length, closedAt: null, ...space });
   const space = ({ spaceId }) => data.spaces.find(({ id }) => id === spaceId);
   const limits = ({ spaceId }, response) => {
     const { version, ...own } = data.limits;
@@ -92,7 +95,7 @@ export default (data) => {
         appointedBy,
         appointedAt: data.at(0),
       });
-      return data.operators.at(-1);
+      return created(data.operators.at(-1));
     },
     [`DELETE ${ROOT}/operators/{userId}`]: (asked) => {
       operating(asked);
@@ -131,11 +134,13 @@ export default (data) => {
     [`GET ${ROOT}/spaces/{spaceId}`]: (asked) => operating(asked) && spaceOf(space(asked.params)),
     [`PUT ${ROOT}/spaces/{spaceId}/closure`]: (asked) => {
       operating(asked);
-      return spaceOf(Object.assign(space(asked.params), { closed: true, closedReason: asked.body.reason }));
+      return spaceOf(
+        Object.assign(space(asked.params), { closed: true, closedReason: asked.body.reason, closedAt: data.at(0) }),
+      );
     },
     [`DELETE ${ROOT}/spaces/{spaceId}/closure`]: (asked) => {
       operating(asked);
-      return spaceOf(Object.assign(space(asked.params), { closed: false, closedReason: null }));
+      return spaceOf(Object.assign(space(asked.params), { closed: false, closedReason: null, closedAt: null }));
     },
     [`GET ${ROOT}/spaces/{spaceId}/limits`]: (asked) => operating(asked) && limits(asked.params, asked.response),
     [`PUT ${ROOT}/spaces/{spaceId}/limits`]: (asked) => {

@@ -2,7 +2,8 @@
 import { plain } from "../community.mjs";
 import { idOf } from "../data.mjs";
 import { complete, examples } from "../proposal-examples.mjs";
-import { pageOf, Refusal, signedIn } from "../server.mjs";
+import { accepted, created, pageOf, Refusal, signedIn } from "../server.mjs";
+import { proposalSummary, proposalView } from "../views.mjs";
 
 const ORDERS = {
   newest: (a, b) => b.createdAt.localeCompare(a.createdAt),
@@ -78,7 +79,7 @@ export default (data) => {
   };
   const answer = ({ response }, proposal) => {
     response.setHeader("ETag", etagOf(proposal));
-    return proposal;
+    return proposalView(proposal);
   };
   const write = (draft, content) => {
     const errors = flaws(content);
@@ -122,7 +123,7 @@ export default (data) => {
           plain(one.title).includes(plain(query.get("q") ?? "")) &&
           (one.state !== "DRAFT" || one.authorId === me?.id),
       );
-      return pageOf(found.sort(ORDERS[query.get("sort") ?? "newest"]), query);
+      return pageOf(found.sort(ORDERS[query.get("sort") ?? "newest"]).map(proposalSummary), query);
     },
     "POST /api/v1/proposals": (asked) => {
       const { id: authorId } = signedIn(asked);
@@ -131,7 +132,7 @@ export default (data) => {
       const now = { createdAt: data.at(0), updatedAt: data.at(0), number: data.proposals.length + 1 };
       const draft = write(complete({ ...rest, ...now, votes: [] }, data.at), asked.body);
       data.proposals.push(draft);
-      return answer(asked, draft);
+      return created(answer(asked, draft));
     },
     "GET /api/v1/proposals/{id}": (asked) => answer(asked, find(asked)),
     "PATCH /api/v1/proposals/{id}": (asked) => {
@@ -199,7 +200,7 @@ export default (data) => {
     },
     "GET /api/v1/proposals/{id}/execution": (asked) => executionOf(find(asked), data.at),
     "POST /api/v1/proposals/{id}/execute": (asked) =>
-      executionOf(change(find(asked), { failedAt: 3, state: "QUEUED" }), data.at),
+      accepted(executionOf(change(find(asked), { failedAt: 3, state: "QUEUED" }), data.at)),
     "POST /api/v1/proposals/{id}/actions/{position}/done": (asked) => {
       const position = Number(asked.params.position);
       const proposal = change(find(asked), {
@@ -207,7 +208,8 @@ export default (data) => {
         ticked: { position, by: signedIn(asked).id, note: asked.body.note },
       });
       const isDone = position === proposal.actions.length;
-      return executionOf(isDone ? change(proposal, { state: "EXECUTED", executedAt: data.at(0) }) : proposal, data.at);
+      const after = isDone ? change(proposal, { state: "EXECUTED", executedAt: data.at(0) }) : proposal;
+      return accepted(executionOf(after, data.at));
     },
   };
 };

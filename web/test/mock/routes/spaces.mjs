@@ -1,7 +1,8 @@
 // Spaces and their rules: finding, founding and changing them.
 import { join, leave, memberOf, plain, runSpaceOf, settingsFrom, spaceOf, TEMPLATES } from "../community.mjs";
 import { idOf } from "../data.mjs";
-import { pageOf, Refusal, signedIn } from "../server.mjs";
+import { created, pageOf, Refusal, signedIn } from "../server.mjs";
+import { spaceView } from "../views.mjs";
 
 const SPACE = "/api/v1/spaces/{idOrSlug}";
 
@@ -26,7 +27,7 @@ export default (data) => {
     "GET /api/v1/spaces": ({ query }) => {
       const q = plain(query.get("q") ?? "");
       const found = data.spaces.filter(({ name, visibility }) => visibility === "PUBLIC" && plain(name).includes(q));
-      return pageOf(found, query);
+      return pageOf(found.map(spaceView), query);
     },
     "POST /api/v1/spaces": (asked) => {
       const me = signedIn(asked);
@@ -36,15 +37,23 @@ export default (data) => {
       }
       const times = { createdAt: data.at(0), updatedAt: data.at(0) };
       const state = { status: "ACTIVE", closed: false, closedReason: null, logo: null, cover: null };
-      const space = { id: idOf(profile.slug), about, ...profile, ...state, ...times };
+      const space = {
+        id: idOf(profile.slug),
+        about,
+        visibility: "PUBLIC",
+        joining: "OPEN",
+        ...profile,
+        ...state,
+        ...times,
+      };
       const chosen = TEMPLATES.find(({ id }) => id === template);
       data.spaces.push(space);
       data.settings.set(space.id, [settingsFrom(chosen, timeZone)]);
       join(data, space.id, me.id, { role: "OWNER" });
-      return space;
+      return created(space);
     },
-    [`GET ${SPACE}`]: (asked) => spaceOf(data, asked),
-    [`PATCH ${SPACE}`]: (asked) => Object.assign(runSpaceOf(data, asked), asked.body),
+    [`GET ${SPACE}`]: (asked) => spaceView(spaceOf(data, asked)),
+    [`PATCH ${SPACE}`]: (asked) => spaceView(Object.assign(runSpaceOf(data, asked), asked.body)),
     [`GET ${SPACE}/settings`]: (asked) => {
       const space = spaceOf(data, asked);
       asked.response.setHeader("ETag", tagOf(space));
@@ -63,7 +72,9 @@ export default (data) => {
       const { id } = signedIn(asked);
       const mine = data.spaces.flatMap((space) => {
         const member = memberOf(data, space.id, id);
-        return member ? { space, ...member } : [];
+        return member
+          ? { space: spaceView(space), role: member.role, weight: member.weight, joinedAt: member.joinedAt }
+          : [];
       });
       return pageOf(mine, asked.query);
     },

@@ -1,8 +1,8 @@
 // Files: sending them at once or in parts, finding their addresses, reading and removing them.
 import { memberOf } from "../community.mjs";
 import { idOf } from "../data.mjs";
-import { addFile, keyOf, paint, readFile } from "../files.mjs";
-import { Picture, Refusal, signedIn } from "../server.mjs";
+import { addFile, asServed, keyOf, paint, readFile } from "../files.mjs";
+import { created, Picture, Refusal, signedIn } from "../server.mjs";
 
 const UPLOAD = "/api/v1/uploads/{id}";
 const MOST = 10_000_000;
@@ -41,6 +41,7 @@ export default (data) => {
 
   dress(data);
 
+  /** Answers 200 if the same file was there already. */
   const store = ({ spaceId, name, me }, bytes) => {
     if (bytes.length > MOST) {
       throw new Refusal(413, "payload-too-large");
@@ -49,9 +50,10 @@ export default (data) => {
     if (read === null) {
       throw new Refusal(415, "file-unsupported");
     }
+    const isNew = !data.files.has(keyOf(spaceId ?? me.id, bytes, read.shape));
     const key = addFile(data, spaceId ?? me.id, bytes, name);
     const isPicture = read.shape !== null;
-    return {
+    const view = {
       id: idOf(key),
       key,
       kind: isPicture ? "PICTURE" : "DOCUMENT",
@@ -62,6 +64,7 @@ export default (data) => {
       createdAt: data.at(0),
       address: `/${isPicture ? "images" : "files"}/${key}`,
     };
+    return { view, answer: isNew ? created(view) : view };
   };
   const isPrivate = ({ spaceId }) => data.spaces.find(({ id }) => id === spaceId)?.visibility === "PRIVATE";
   const started = (asked) => {
@@ -82,7 +85,7 @@ export default (data) => {
     if (file === undefined || (isPrivate(file) && !isSigned)) {
       throw new Refusal(404, "not-found");
     }
-    return new Picture(file);
+    return new Picture(asServed(name, file));
   };
   return {
     "POST /api/v1/uploads": (asked) => {
@@ -92,12 +95,13 @@ export default (data) => {
         throw new Refusal(403, "forbidden");
       }
       if (asked.request.headers["upload-complete"] !== "?0") {
-        return store(where, asked.bytes);
+        return store(where, asked.bytes).answer;
       }
       const id = idOf(`upload-${uploads.size}`);
       uploads.set(id, { ...where, bytes: asked.bytes, view: null });
       asked.response.setHeader("Location", `/api/v1/uploads/${id}`);
       tell(asked, uploads.get(id));
+      return created();
     },
     [`HEAD ${UPLOAD}`]: (asked) => tell(asked, started(asked)),
     [`GET ${UPLOAD}`]: (asked) => {
@@ -118,8 +122,9 @@ export default (data) => {
       upload.bytes = Buffer.concat([upload.bytes, asked.bytes]);
       tell(asked, upload);
       if (asked.request.headers["upload-complete"] === "?1") {
-        upload.view = store(upload, upload.bytes);
-        return upload.view;
+        const { view, answer } = store(upload, upload.bytes);
+        upload.view = view;
+        return answer;
       }
     },
     [`DELETE ${UPLOAD}`]: (asked) => {

@@ -1,9 +1,7 @@
 // What a person is to vote on, and has voted on.
 import { memberOf } from "../community.mjs";
 import { pageOf, signedIn } from "../server.mjs";
-
-/** voting-service has other words for what proposal-service calls the state. */
-const VOTE_STATES = { COMPLETED: "SUCCEEDED" };
+import { voteState } from "../views.mjs";
 
 export default (data) => {
   const ballotsOf = (person) => data.ballots.get(person.id) ?? new Map();
@@ -40,7 +38,7 @@ export default (data) => {
             choice: ballots.get(id).choice,
             choiceText: choices[0],
             firstCastAt: ballots.get(id).castAt,
-            state: VOTE_STATES[state] ?? state,
+            state: voteState({ state }),
             endsAt,
           })),
         asked.query,

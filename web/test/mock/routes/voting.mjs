@@ -4,7 +4,8 @@ import { ballotsOf } from "../ballots.mjs";
 import { memberOf } from "../community.mjs";
 import { canonical, completeRules, count, decidedBy, leafOf, sourcesOf } from "../counter.mjs";
 import { idOf } from "../data.mjs";
-import { Download, pageOf, Refusal, signedIn } from "../server.mjs";
+import { created, Download, pageOf, Refusal, signedIn } from "../server.mjs";
+import { voteState } from "../views.mjs";
 import { workbook } from "../workbook.mjs";
 
 const METHODS = {
@@ -52,7 +53,8 @@ export default (data) => {
   const streams = new Set();
   const find = ({ params }) => {
     const found = data.proposals.find(({ id }) => id === params.id);
-    if (found === undefined) {
+    // voting-service learns of a proposal once it has its signatures.
+    if (found === undefined || ["DRAFT", "SIGNING"].includes(found.state)) {
       throw new Refusal(404, "not-found");
     }
     return found;
@@ -142,7 +144,7 @@ export default (data) => {
     const best = [...result.scores].sort((one, other) => Number(other.score) - Number(one.score))[0];
     return {
       proposalId: proposal.id,
-      state: { COMPLETED: "SUCCEEDED", CHALLENGE: "SUCCEEDED" }[proposal.state] ?? proposal.state,
+      state: voteState(proposal),
       endsAt: proposal.endsAt,
       asOf: data.at(0),
       ballots: Number(result.cast.ballots),
@@ -313,7 +315,8 @@ export default (data) => {
         asked.request.socket.destroy();
         return new Promise(() => {});
       }
-      return mine(asked, proposal).receipt;
+      const { receipt } = mine(asked, proposal);
+      return receipt.revision === 1 ? created(receipt) : receipt;
     },
     "GET /api/v1/proposals/{id}/tally": (asked) => {
       const tally = tallyOf(open(asked));

@@ -1,7 +1,7 @@
 // The webhooks of the harbour, and what was sent by them.
 import { find, runSpaceOf } from "../community.mjs";
 import { idOf } from "../data.mjs";
-import { pageOf } from "../server.mjs";
+import { accepted, created, pageOf } from "../server.mjs";
 
 const HOOKS = "/api/v1/spaces/{spaceId}/webhooks";
 
@@ -46,7 +46,7 @@ export default (data) => {
       const { id: spaceId } = runSpaceOf(data, asked);
       const of = { id: idOf(asked.body.url), spaceId, createdBy: asked.me.id, createdAt: data.at(0) };
       data.webhooks.unshift({ ...of, active: true, ...asked.body });
-      return data.webhooks[0];
+      return created(data.webhooks[0]);
     },
     [`GET ${HOOKS}/{webhookId}`]: (asked) => {
       asked.response.setHeader("ETag", '"1"');
@@ -57,7 +57,7 @@ export default (data) => {
       data.webhooks.splice(data.webhooks.indexOf(webhook(asked)), 1);
     },
     [`GET ${HOOKS}/{webhookId}/deliveries`]: (asked) => webhook(asked) && pageOf(deliveries, asked.query),
-    [`POST ${HOOKS}/{webhookId}/deliveries/{deliveryId}/send`]: (asked) => void webhook(asked),
+    [`POST ${HOOKS}/{webhookId}/deliveries/{deliveryId}/send`]: (asked) => webhook(asked) && accepted(),
     "GET /api/v1/proposals/webhook-key": ({ query }) => ({
       spaceId: query.get("spaceId"),
       key: "b5f0c2a9e1d84f6b97c3a2e8d1f04b6c",
