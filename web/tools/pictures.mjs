@@ -1,9 +1,10 @@
 // Takes pictures of pages, to look at them: npm run pictures -- / /parts --as ada,guest --languages en,de,ar --widths 360,1280
-import { mkdirSync, readFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { startBrowser } from "../test/browser.mjs";
 import { startMock } from "../test/mock/server.mjs";
 import { build } from "./build.mjs";
+import { pagePaths } from "./sources.mjs";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -28,9 +29,8 @@ const PROPOSAL = "Open the north quay to swimmers in summer";
 
 /** Every route of the app. The places in them are filled with examples. */
 function allPaths() {
-  const main = readFileSync(new URL("../src/main.tsx", import.meta.url), "utf8");
   const examples = { ":slug": "harbour", ":handle": "mei", "/write/:id": "/write/draft", ":id": PROPOSAL };
-  return [...main.matchAll(/path: "([^"]+)"/g)].map(([, path]) =>
+  return pagePaths().map((path) =>
     Object.entries(examples).reduce((filled, [place, example]) => filled.replace(place, example), path),
   );
 }

@@ -9,8 +9,12 @@ export const CONTRACT_NAMES = readdirSync(contracts)
   .flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? [])
   .sort();
 
+const parsed = new Map();
+
+/** A copy that the caller may change. */
 export function readContract(name) {
-  return parse(readFileSync(new URL(`${name}.yaml`, contracts), "utf8"));
+  parsed.set(name, parsed.get(name) ?? parse(readFileSync(new URL(`${name}.yaml`, contracts), "utf8")));
+  return structuredClone(parsed.get(name));
 }
 
 /** The path of every route in `main.tsx`, such as `/s/:slug`. */

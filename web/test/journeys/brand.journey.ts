@@ -1,32 +1,9 @@
 // The look of an operator, as the gateway writes it into the site.
-import type { Page } from "playwright-core";
 import { expect, it } from "vitest";
+import { branded } from "./branded";
 import { expectAccessible, journey } from "./journey";
 
 const { open } = journey();
-
-const LOGO = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 90 30"><path d="M0 0h90v30H0z"/></svg>`;
-const IMPRINT = "# Impressum\n\nHafen eG\nAm Pier 1\n\n[Vorstand](mailto:vorstand@hafen.example)\n";
-const BRAND = {
-  name: "Hafen eG",
-  logo: { light: "/assets/logo-1.svg", width: 108, height: 36 },
-  texts: { imprint: { de: "/assets/imprint.de-1.md" } },
-};
-
-/** Changes the document like the gateway, and adds the files. */
-async function branded(page: Page, brand: object = BRAND): Promise<void> {
-  await page.route("**/*", async (route) => {
-    if (route.request().resourceType() !== "document") {
-      await route.fallback();
-      return;
-    }
-    const response = await route.fetch();
-    const data = `<script type="application/json" id="brand">${JSON.stringify(brand)}</script>`;
-    await route.fulfill({ response, body: (await response.text()).replace("</head>", `${data}</head>`) });
-  });
-  await page.route("**/logo-1.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body: LOGO }));
-  await page.route("**/imprint.de-1.md", (route) => route.fulfill({ contentType: "text/markdown", body: IMPRINT }));
-}
 
 it.each(["light", "dark"] as const)("has the name and the logo of the operator, in %s", async (colorScheme) => {
   const page = await open("/", { colorScheme, before: branded });

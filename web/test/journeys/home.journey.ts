@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { idOf } from "../mock/data.mjs";
 import { Refusal } from "../mock/server.mjs";
-import { expectAccessible, journey } from "./journey";
+import { expectAccessible, journey, TRANSLATIONS } from "./journey";
 
 const { open, mock } = journey();
 
@@ -40,7 +40,7 @@ describe("the start page", () => {
     await expectAccessible(page);
   });
 
-  it.each(["de", "es", "fr", "ar"])("fits on the smallest phone in %s", async (locale) => {
+  it.each(TRANSLATIONS)("fits on the smallest phone in %s", async (locale) => {
     const page = await open("/", { as: "ada", locale, ...PHONE });
 
     await page.locator(".vote-card").first().waitFor();

@@ -3,12 +3,16 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from "vitest";
+import { LANGUAGES } from "../../src/words/language";
 import { startBrowser } from "../browser.mjs";
 import { startMock } from "../mock/server.mjs";
 import { checkFakedAnswers } from "./faked-answers";
 
 /** The password of all people in the demo data, and in the API in memory. */
 export const PASSWORD = "seven gulls on a quiet pier";
+
+/** Every language but English, which most journeys use. */
+export const TRANSLATIONS = Object.keys(LANGUAGES).filter((language) => language !== "en");
 
 interface Site {
   url: string;

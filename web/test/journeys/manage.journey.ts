@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Schemas } from "../../src/api/types";
 import { idOf } from "../mock/data.mjs";
 import { workbook } from "../mock/workbook.mjs";
-import { expectAccessible, journey } from "./journey";
+import { expectAccessible, journey, TRANSLATIONS } from "./journey";
 
 const { open, mock } = journey();
 const SETTINGS = "/s/harbour/settings";
@@ -54,7 +54,7 @@ describe("the settings of a space", () => {
     await expectAccessible(page);
   });
 
-  it.each(["de", "es", "fr", "ar"])("fit on the smallest phone in %s", async (locale) => {
+  it.each(TRANSLATIONS)("fit on the smallest phone in %s", async (locale) => {
     const page = await open(SETTINGS, { as: "ada", locale, ...PHONE });
     for (const part of ["members", "invitations", "requests", "weights", "rules", "decisions", "comments"]) {
       await page.goto(`${SETTINGS}/${part}`);

@@ -1,7 +1,7 @@
 import type { Page, Request } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { idOf } from "../mock/data.mjs";
-import { expectAccessible, journey } from "./journey";
+import { expectAccessible, journey, TRANSLATIONS } from "./journey";
 
 const { open, mock } = journey();
 
@@ -57,7 +57,7 @@ describe("a proposal", () => {
     await expectAccessible(page);
   });
 
-  it.each(["de", "es", "fr", "ar"])("fits on the smallest phone in %s, with very long names", async (locale) => {
+  it.each(TRANSLATIONS)("fits on the smallest phone in %s, with very long names", async (locale) => {
     const crane = mock().data.proposals.find(({ id }) => CRANE.endsWith(id));
     Object.assign(crane ?? {}, {
       title: "Hafenkran".repeat(22),

@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { invitation } from "../mock/community.mjs";
 import { idOf } from "../mock/data.mjs";
-import { expectAccessible, journey } from "./journey";
+import { expectAccessible, journey, TRANSLATIONS } from "./journey";
 
 const { open, mock } = journey();
 
@@ -235,7 +235,7 @@ describe("while it is loaded", () => {
 describe("on the smallest phone", () => {
   const PAGES = ["/spaces", "/spaces/new", "/s/harbour", "/s/harbour/members", "/s/harbour/rules", "/s/harbour/vote"];
 
-  it.each(["de", "es", "fr", "ar"])("every page fits in %s", async (locale) => {
+  it.each(TRANSLATIONS)("every page fits in %s", async (locale) => {
     const page = await open("/", { as: "ada", locale, colorScheme: "dark", ...SMALL });
     for (const path of [...PAGES, "/s/harbour/vote/give", "/s/harbour/log", "/u/friederike?space=harbour"]) {
       await page.goto(path, { waitUntil: "networkidle" });

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
+import { SYSTEMS } from "../votes.mjs";
 import { expectAccessible, journey } from "./journey";
 
 const { open, mock } = journey();
@@ -258,7 +259,7 @@ describe("the running count", () => {
 });
 
 /** What people press in each system, and what is then sent. */
-const SYSTEMS: Record<string, [press: (page: Page) => Promise<void>, choice: unknown]> = {
+const BALLOTS: Record<string, [press: (page: Page) => Promise<void>, choice: unknown]> = {
   basic: [(page) => page.getByRole("radio", { name: "Alps" }).check(), 1],
   optimistic: [(page) => page.getByRole("radio", { name: "Carpathians" }).check(), 2],
   "single-choice": [(page) => page.getByRole("radio", { name: "Highlands" }).check(), 3],
@@ -275,7 +276,8 @@ const SYSTEMS: Record<string, [press: (page: Page) => Promise<void>, choice: unk
   ),
 };
 
-describe.each(Object.entries(SYSTEMS))("%s", (system, [press, choice]) => {
+describe.each(SYSTEMS)("%s", (system) => {
+  const [press, choice] = BALLOTS[system];
   const TITLE = "footpath survey";
 
   it("has a ballot that fits on the smallest phone", async () => {

@@ -1,12 +1,18 @@
 // What must stay in step with other files of the repository.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
 import { expect, it } from "vitest";
 import { generate } from "../../tools/types.mjs";
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
 it("has the types of the newest contracts: run `npm run types`", async () => {
-  for (const [file, content] of await generate()) {
+  const files = await generate();
+
+  expect(readdirSync(new URL("../../src/api/contracts", import.meta.url)).sort()).toEqual(
+    [...files.keys()].map((file) => basename(file)).sort(),
+  );
+  for (const [file, content] of files) {
     expect(readFileSync(file, "utf8"), file).toBe(content);
   }
 }, 60_000);

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { pagePaths } from "../../tools/sources.mjs";
 
 const source = fileURLToPath(new URL("../../src/", import.meta.url));
 const read = (file: string) => readFileSync(source + file, "utf8");
@@ -40,28 +41,59 @@ const routes = [
 ].map(([, path = "", file = "", words = ""]) => ({ path, file: find("main.tsx", `./${file}`), words: names(words) }));
 
 describe("a page", () => {
+  // The build reads the routes by the same pattern.
+  it("is written so that these tests find it", () => {
+    expect(routes.filter(({ file }) => file !== "").map(({ path }) => path)).toEqual(pagePaths());
+  });
+
   it.each(routes)("at $path loads the words that it needs, and no others", ({ file, words }) => {
     expect([...words].sort()).toEqual(areasOf(file).filter((area) => !ON_EVERY_PAGE.includes(area)));
   });
 });
 
 const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((file) => /\.tsx?$/.test(file));
-const parts = files.flatMap((file) =>
-  [...read(file).matchAll(/later(?:<.*>)?\(\s*\(\) => import\("([^"]+)"\),\s*\[([^\]]*)\]/g)].map(
-    ([, name = "", words = ""]) => ({
-      user: file,
-      part: find(file, name),
-      words: names(words),
-    }),
-  ),
-);
+const parts = files
+  .flatMap(
+    (file) =>
+      [...read(file).matchAll(/later(?:<.*>)?\(\s*\(\) => import\("([^"]+)"\),\s*\[([^\]]*)\]/g)].map(
+        ([, name = "", words = ""]) => ({
+          user: file,
+          part: find(file, name),
+          words: names(words),
+        }),
+      ),
+    // The comment of `later` has an example.
+  )
+  .filter(({ user }) => user !== "parts/loading/later.tsx");
 
-it.each(parts)("$part has its words when $user shows it", ({ user, part, words }) => {
-  const known = routes.filter(({ file }) => needed(file).has(user)).map((route) => [...route.words, ...ON_EVERY_PAGE]);
-  for (const before of known) {
-    expect([...before, ...words]).toEqual(expect.arrayContaining(areasOf(part)));
-  }
+it("finds every part that is loaded later", () => {
+  const calls = files.flatMap((file) => all(read(file), /^(?! \*).*[=:] (later)[<(]/gm));
+
+  expect(parts.filter(({ part }) => part !== "")).toHaveLength(calls.length);
 });
+
+/** The words that are loaded when a file runs, for each page or part that needs it. */
+function wordsBefore(file) {
+  const isUser = (one) => needed(one).has(file);
+  return [
+    ...routes.filter((route) => isUser(route.file)).map(({ words }) => [...words, ...ON_EVERY_PAGE]),
+    ...parts
+      .filter(({ part }) => isUser(part))
+      .flatMap(({ user, words }) => wordsBefore(user).map((before) => [...before, ...words])),
+  ];
+}
+
+it.each(parts)(
+  "$part has its words when $user shows it",
+  ({ user, part, words }) => {
+    const known = wordsBefore(user);
+    expect(known).not.toEqual([]);
+    for (const before of known) {
+      expect([...before, ...words]).toEqual(expect.arrayContaining(areasOf(part)));
+    }
+  },
+  60_000,
+);
 
 it("leads from every link to a page", () => {
   /** Pages of the server, places on the same page, and other sites. */

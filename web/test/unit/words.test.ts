@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { parse } from "yaml";
 import { LANGUAGES, type Language, setLanguage } from "../../src/words/language";
 import { type Entry, loadWords, words } from "../../src/words/words";
+import { CONTRACT_NAMES, readContract } from "../../tools/sources.mjs";
 
 const folder = new URL("../../src/words/", import.meta.url);
 const areas = readdirSync(folder).flatMap((file) => /^(.*)\.en\.json$/.exec(file)?.[1] ?? []);
@@ -21,6 +21,17 @@ const NEEDED: Record<Language, string[]> = {
   fr: ["one", "other"],
   ar: ["zero", "one", "two", "few", "many", "other"],
 };
+
+it("has a file for each area and language, and no others", () => {
+  const expected = areas.flatMap((area) => Object.keys(LANGUAGES).map((language) => `${area}.${language}.json`));
+
+  expect(areas).toContain("common");
+  expect(
+    readdirSync(folder)
+      .filter((file) => file.endsWith(".json"))
+      .sort(),
+  ).toEqual(expected.sort());
+});
 
 describe.each(areas)("the words of %s", (area) => {
   const english = read(area, "en");
@@ -50,16 +61,61 @@ describe.each(areas)("the words of %s", (area) => {
   });
 });
 
-it("explains every error that the API can answer to people", () => {
-  /** Only programs that make mistakes see these. */
-  const technical =
-    /^(bad-gateway|execution-reused|gateway-timeout|headers-too-large|invalid-program-token|method-not-allowed|not-acceptable|precondition-required|request-timeout|second-factor-required|unsupported-media-type|uri-too-long)$/;
-  const known = read("problems", "en");
-  for (const service of ["user", "proposal", "voting", "notification"]) {
-    const file = new URL(`../../../contracts/openapi/${service}-service.yaml`, import.meta.url);
-    const codes: string[] = parse(readFileSync(file, "utf8")).components.schemas.Problem.properties.code.enum;
+it.each(CONTRACT_NAMES)(
+  "explains every error that %s can answer to people",
+  (contract) => {
+    /** Only programs that make mistakes see these. */
+    const technical =
+      /^(bad-gateway|execution-reused|gateway-timeout|headers-too-large|invalid-program-token|method-not-allowed|not-acceptable|precondition-required|request-timeout|second-factor-required|unsupported-media-type|uri-too-long)$/;
+    const known = read("problems", "en");
+    const codes = readContract(contract).components.schemas.Problem.properties.code.enum;
+
     expect(codes.filter((code) => !technical.test(code) && !(code in known))).toEqual([]);
-  }
+  },
+  60_000,
+);
+
+// The type checker does not see the keys that pages pass to `text.find`.
+describe("has a text for each", () => {
+  const [user, proposal, notification] = ["user", "proposal", "notification"].map(
+    (service) => readContract(`${service}-service`).components.schemas,
+  );
+  const fieldsOf = ({ properties }) => Object.keys(properties);
+  const settings = Object.entries(user.SpaceSettings.properties).flatMap(([name, { $ref }]) =>
+    $ref ? fieldsOf(user[$ref.split("/").at(-1)]).map((field) => `${name}.${field}`) : name,
+  );
+  const webhookEvents = readFileSync(
+    new URL(
+      "../../../notification-service/src/main/java/com/rechain/dao/notification/webhook/WebhookEvents.java",
+      import.meta.url,
+    ),
+    "utf8",
+  ).match(/(?<=")[\w.-]+\.v\d+(?=")/g);
+
+  it.each([
+    [
+      "voting system",
+      "rules",
+      proposal.Rules.properties.system.enum.flatMap((one) => [`system.${one}`, `system.${one}.how`]),
+    ],
+    ["template", "new-space", user.SpaceTemplate.enum.flatMap((one) => [`template.${one}`, `template.${one}.hint`])],
+    ["limit of a space", "operator", fieldsOf(user.Limits).map((one) => `limits.${one}`)],
+    ["setting of a space", "actions", settings.map((one) => `setting.${one}`)],
+    ["event of webhooks", "manage-webhooks", webhookEvents],
+  ])("%s", (_, area, keys) => {
+    const known = read(area, "en");
+
+    expect(keys).not.toEqual([]);
+    expect(keys.filter((key) => !(key in known))).toEqual([]);
+  });
+
+  it("kind and variant of a notification", () => {
+    const known = Object.keys(read("notifications", "en")).flatMap((key) => key.split("."));
+
+    expect(
+      [...notification.NotificationKind.enum, ...notification.Variant.enum].filter((one) => !known.includes(one)),
+    ).toEqual([]);
+  });
 });
 
 it("writes in the language of the page", async () => {

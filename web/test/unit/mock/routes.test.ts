@@ -1,9 +1,9 @@
 // The mock against the contracts, without a browser.
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { readContract } from "../../../tools/sources.mjs";
 import { findRoute, isApi, OPERATIONS } from "../../mock/contracts.mjs";
 import { idOf } from "../../mock/data.mjs";
 import { startMock } from "../../mock/server.mjs";
+import { SYSTEMS } from "../../votes.mjs";
 import { CALLS } from "./calls";
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
@@ -88,8 +88,6 @@ it("keeps to the contracts for every proposal of its data", async () => {
 
   expect(mock.violations).toEqual([]);
 });
-
-const SYSTEMS = readContract("proposal-service").components.schemas.Rules.properties.system.enum;
 
 it.each(SYSTEMS)("keeps to the contracts for a result of %s", async (system) => {
   const survey = mock.data.proposals.find(({ title }) => title.includes("footpath survey"));

@@ -9,9 +9,9 @@ import { count } from "../../../src/count/count";
 import { completeRules } from "../../../src/count/defaults";
 import { lotsOf } from "../../../src/count/lots";
 import { Ratio } from "../../../src/count/ratio";
+import { casesOf, SYSTEMS, vector } from "../../votes.mjs";
 
 const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
-const vector = (file: string) => JSON.parse(read(`tally/src/test/resources/vectors/${file}.json`));
 
 type Given = { choice: Choice; weight?: string | number; count?: number };
 
@@ -70,7 +70,7 @@ describe("comes to the results that the contracts show", () => {
     budget: { budget: "100", costs: ["70", "50", "30"] },
   };
 
-  it.each(Object.keys(ballots) as System[])("%s", async (system) => {
+  it.each(SYSTEMS)("%s", async (system) => {
     const { result, resultHash } = examples[system].value;
     const rules = completeRules(system, methods[system] ? { method: methods[system] } : {});
     const labels = result.scores.map(({ label }) => label);
@@ -93,7 +93,7 @@ const ranked = (ballots: { ranking?: string[][]; ranks?: string[][]; count: numb
     count: times,
   }));
 
-for (const row of vector("08_schulze_paper_examples").cases) {
+for (const row of casesOf("08_schulze_paper_examples")) {
   it(`Schulze's paper: ${row.name}`, () => {
     const strength = { winning: "WINNING_VOTES", margin: "MARGINS", ratio: "RATIO" }[row.variant as "winning"];
     const method = { strength: strength as "WINNING_VOTES" };
@@ -113,7 +113,7 @@ for (const row of vector("08_schulze_paper_examples").cases) {
   });
 }
 
-for (const row of vector("14_irv_ballot_rules_rctab").sets) {
+for (const row of casesOf("14_irv_ballot_rules_rctab", "sets")) {
   it(`RCTab's ballot rules: ${row.name}`, () => {
     const { overvoteRule, exhaustOnDuplicateCandidate, maxSkippedRanksAllowed, batchElimination } = row.rules;
     const names: string[] = row.candidates;
@@ -150,7 +150,7 @@ for (const row of vector("14_irv_ballot_rules_rctab").sets) {
   });
 }
 
-for (const row of vector("24_stv_condorcet_php").cases) {
+for (const row of casesOf("24_stv_condorcet_php")) {
   it(`seats: ${row.name}`, () => {
     const names: string[] = row.candidates;
     const method = { seats: String(row.seats), quota: row.quota };
@@ -165,7 +165,7 @@ for (const row of vector("24_stv_condorcet_php").cases) {
   });
 }
 
-for (const row of vector("03_snapshot_weighted").cases) {
+for (const row of casesOf("03_snapshot_weighted")) {
   it(`Snapshot's weighted votes: ${row.name}`, () => {
     const ballots = row.ballots ?? vector("03_snapshot_weighted").cases[0].ballots;
     const factor = row.transform?.startsWith("weight=3") ? 3 : 1;

@@ -1,16 +1,11 @@
 // Hashes of the browser against the test data of `tally`.
-import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { canonical } from "../../../src/check/canonical";
 import { toHex } from "../../../src/check/hash";
 import { leafHash, rootOf } from "../../../src/check/merkle";
+import { casesOf, vector } from "../../votes.mjs";
 
-const vector = (file: string) =>
-  JSON.parse(
-    readFileSync(new URL(`../../../../tally/src/test/resources/vectors/${file}.json`, import.meta.url), "utf8"),
-  );
-
-for (const row of vector("21_jcs_rfc8785_canonical_json").cases) {
+for (const row of casesOf("21_jcs_rfc8785_canonical_json")) {
   it(`writes ${row.name} as RFC 8785 wants it`, () => {
     const text = canonical(JSON.parse(row.inputUtf8));
 

@@ -9,6 +9,7 @@ import { sentenceOf } from "../../../src/results/sentence";
 import { ofResult, partOf, wholeOf } from "../../../src/results/shown";
 import { LANGUAGES, type Language, setLanguage } from "../../../src/words/language";
 import { loadWords } from "../../../src/words/words";
+import { SYSTEMS } from "../../votes.mjs";
 
 const languages = Object.keys(LANGUAGES) as Language[];
 const frame = { proposalId: "", spaceId: "", startsAt: "", endsAt: "", scheduledEndsAt: "", rulesHash: "" };
@@ -20,6 +21,10 @@ beforeAll(async () => {
   }
 });
 afterEach(() => setLanguage("en"));
+
+it("has an example of each voting system", () => {
+  expect(new Set(VOTES.map(({ system }) => system))).toEqual(new Set(SYSTEMS));
+});
 
 describe.each(VOTES.map((vote) => [vote.system, vote] as const))("a result of %s", (_, vote) => {
   it.each(languages)("says who won and why in %s", (language) => {

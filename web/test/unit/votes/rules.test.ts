@@ -4,6 +4,7 @@ import { spaceRules } from "../../../src/rules/space";
 import { votingSentences } from "../../../src/rules/voting";
 import { LANGUAGES, type Language, setLanguage } from "../../../src/words/language";
 import { loadWords } from "../../../src/words/words";
+import { PRESETS } from "../../votes.mjs";
 
 beforeAll(async () => {
   await Promise.all((Object.keys(LANGUAGES) as Language[]).map((language) => loadWords(["roles", "rules"], language)));
@@ -112,9 +113,8 @@ describe("the rules of a space", () => {
 
   it.each(Object.keys(LANGUAGES) as Language[])("leave no place empty in %s", (language) => {
     setLanguage(language);
-    const presets = ["aragon-majority", "compound-bravo", "openzeppelin-governor", "realms"] as const;
 
-    const sentences = presets.flatMap((preset) => Object.values(rulesOf({ defaultRules: { preset } })).flat());
+    const sentences = PRESETS.flatMap((preset) => Object.values(rulesOf({ defaultRules: { preset } })).flat());
 
     expect(sentences.filter((sentence) => /[{}]|undefined|^[\w.-]+$/.test(sentence))).toEqual([]);
     setLanguage("en");

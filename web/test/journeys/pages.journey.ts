@@ -1,0 +1,60 @@
+// Opens every route of main.tsx, so that no page is without a check of its accessibility.
+import { describe, expect, it } from "vitest";
+import notFound from "../../src/words/not-found.de.json";
+import { pagePaths } from "../../tools/sources.mjs";
+import { idOf } from "../mock/data.mjs";
+import { complete } from "../mock/proposal-examples.mjs";
+import { BRAND, branded } from "./branded";
+import { DEV_SITE } from "./build";
+import { expectAccessible, journey } from "./journey";
+
+/** German has the longest words. */
+const VISIT = { as: "ada", locale: "de", viewport: { width: 320, height: 640 } };
+const FOR_DEVELOPERS = ["/parts"];
+
+const DRAFT = { id: idOf("draft"), spaceId: idOf("harbour"), authorId: idOf("ada"), title: "Lend the canoes" };
+const EXAMPLES = [
+  ["/write/:id", `/write/${DRAFT.id}`],
+  [":id", idOf("Plant forty trees along the windward road")],
+  [":slug", "harbour"],
+  [":handle", "mei"],
+];
+const { imprint } = BRAND.texts;
+const withLegalTexts = (page) => branded(page, { texts: { imprint, privacy: imprint, terms: imprint } });
+
+async function headingOf(page) {
+  await page.waitForLoadState("networkidle");
+  return page.getByRole("heading", { level: 1 }).first().textContent();
+}
+
+describe("on the smallest phone", () => {
+  const { open, mock } = journey();
+
+  it.each(pagePaths().filter((path) => !FOR_DEVELOPERS.includes(path)))("%s is accessible", async (path) => {
+    const { data } = mock();
+    const times = { startsAt: null, endsAt: data.at(200), publishedAt: null };
+    data.proposals.push(complete({ ...DRAFT, ...times, state: "DRAFT", rules: null }, data.at));
+    const address = EXAMPLES.reduce((filled, [place, example]) => filled.replace(place, example), path);
+    expect(address, "EXAMPLES has a value for each parameter").not.toContain(":");
+
+    const page = await open(address, { ...VISIT, before: withLegalTexts });
+
+    expect((await headingOf(page)) === notFound.title, "the page says that there is nothing").toBe(
+      path === "/not-found",
+    );
+    expect(new URL(page.url()).pathname).toBe(address);
+    expect(await page.locator(".notice.danger[role=alert]").allTextContents()).toEqual([]);
+    await expectAccessible(page);
+  });
+});
+
+describe("for developers", () => {
+  const { open } = journey({ site: DEV_SITE });
+
+  it.each(FOR_DEVELOPERS)("%s is accessible", async (path) => {
+    const page = await open(path, { locale: "de" });
+
+    expect(await headingOf(page)).not.toBe(notFound.title);
+    await expectAccessible(page);
+  });
+});
