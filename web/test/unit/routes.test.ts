@@ -52,22 +52,20 @@ describe("a page", () => {
 });
 
 const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((file) => /\.tsx?$/.test(file));
-const parts = files
-  .flatMap(
-    (file) =>
-      [...read(file).matchAll(/later(?:<.*>)?\(\s*\(\) => import\("([^"]+)"\),\s*\[([^\]]*)\]/g)].map(
-        ([, name = "", words = ""]) => ({
-          user: file,
-          part: find(file, name),
-          words: names(words),
-        }),
-      ),
-    // The comment of `later` has an example.
-  )
-  .filter(({ user }) => user !== "parts/loading/later.tsx");
+/** The comment of `later` itself has an example. */
+const callers = files.filter((file) => file !== "parts/loading/later.tsx");
+const parts = callers.flatMap((file) =>
+  [...read(file).matchAll(/later(?:<.*>)?\(\s*\(\) => import\("([^"]+)"\),\s*\[([^\]]*)\]/g)].map(
+    ([, name = "", words = ""]) => ({
+      user: file,
+      part: find(file, name),
+      words: names(words),
+    }),
+  ),
+);
 
 it("finds every part that is loaded later", () => {
-  const calls = files.flatMap((file) => all(read(file), /^(?! \*).*[=:] (later)[<(]/gm));
+  const calls = callers.flatMap((file) => all(read(file), /\b(later)[<(]/g));
 
   expect(parts.filter(({ part }) => part !== "")).toHaveLength(calls.length);
 });
@@ -83,17 +81,13 @@ function wordsBefore(file) {
   ];
 }
 
-it.each(parts)(
-  "$part has its words when $user shows it",
-  ({ user, part, words }) => {
-    const known = wordsBefore(user);
-    expect(known).not.toEqual([]);
-    for (const before of known) {
-      expect([...before, ...words]).toEqual(expect.arrayContaining(areasOf(part)));
-    }
-  },
-  60_000,
-);
+it.each(parts)("$part has its words when $user shows it", ({ user, part, words }) => {
+  const known = wordsBefore(user);
+  expect(known).not.toEqual([]);
+  for (const before of known) {
+    expect([...before, ...words]).toEqual(expect.arrayContaining(areasOf(part)));
+  }
+});
 
 it("leads from every link to a page", () => {
   /** Pages of the server, places on the same page, and other sites. */

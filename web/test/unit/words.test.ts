@@ -61,19 +61,15 @@ describe.each(areas)("the words of %s", (area) => {
   });
 });
 
-it.each(CONTRACT_NAMES)(
-  "explains every error that %s can answer to people",
-  (contract) => {
-    /** Only programs that make mistakes see these. */
-    const technical =
-      /^(bad-gateway|execution-reused|gateway-timeout|headers-too-large|invalid-program-token|method-not-allowed|not-acceptable|precondition-required|request-timeout|second-factor-required|unsupported-media-type|uri-too-long)$/;
-    const known = read("problems", "en");
-    const codes = readContract(contract).components.schemas.Problem.properties.code.enum;
+it.each(CONTRACT_NAMES)("explains every error that %s can answer to people", (contract) => {
+  /** Only programs that make mistakes see these. */
+  const technical =
+    /^(bad-gateway|execution-reused|gateway-timeout|headers-too-large|invalid-program-token|method-not-allowed|not-acceptable|precondition-required|request-timeout|second-factor-required|unsupported-media-type|uri-too-long)$/;
+  const known = read("problems", "en");
+  const codes = readContract(contract).components.schemas.Problem.properties.code.enum;
 
-    expect(codes.filter((code) => !technical.test(code) && !(code in known))).toEqual([]);
-  },
-  60_000,
-);
+  expect(codes.filter((code) => !technical.test(code) && !(code in known))).toEqual([]);
+});
 
 // The type checker does not see the keys that pages pass to `text.find`.
 describe("has a text for each", () => {

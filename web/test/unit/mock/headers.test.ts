@@ -1,10 +1,8 @@
 // The security headers of the mock against the sources of the platform.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { startMock } from "../../mock/server.mjs";
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const pathOf = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const java = (module, file) => readFileSync(pathOf(`../${module}/src/main/java/com/rechain/dao/${file}.java`), "utf8");

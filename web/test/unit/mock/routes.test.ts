@@ -1,12 +1,10 @@
 // The mock against the contracts, without a browser.
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { findRoute, isApi, OPERATIONS } from "../../mock/contracts.mjs";
 import { idOf } from "../../mock/data.mjs";
 import { startMock } from "../../mock/server.mjs";
 import { SYSTEMS } from "../../votes.mjs";
 import { CALLS } from "./calls";
-
-vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
 let mock = null;
 beforeEach(async () => {
