@@ -1,3 +1,4 @@
+import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
 
 /** Where `./dao test` counts the tests. */
@@ -6,10 +7,10 @@ const reports = process.env.DAO_REPORTS;
 const browsers = {
   // As for the tests in Java. The summary of `./dao test` names the test as unstable.
   retry: process.env.CI ? 1 : 0,
-  testTimeout: 120_000,
-  hookTimeout: 60_000,
-  // Browsers side by side make each other slow.
-  fileParallelism: false,
+  // These limits only end a test that hangs. They must hold on a slow and busy machine.
+  testTimeout: 300_000,
+  hookTimeout: 120_000,
+  expect: { poll: { timeout: 60_000 } },
 };
 
 export default defineConfig({
@@ -20,7 +21,13 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: "unit", include: ["test/unit/**/*.test.{ts,tsx}"], setupFiles: ["test/unit/browser.ts"] },
+        test: {
+          name: "unit",
+          include: ["test/unit/**/*.test.{ts,tsx}"],
+          setupFiles: ["test/unit/browser.ts"],
+          testTimeout: 60_000,
+          hookTimeout: 60_000,
+        },
       },
       {
         extends: true,
@@ -29,11 +36,15 @@ export default defineConfig({
           name: "journeys",
           include: ["test/journeys/*.journey.ts"],
           globalSetup: ["test/journeys/build.ts"],
+          // Each test has its own mock, so files run side by side. A worker reads the contracts only once.
+          maxWorkers: Math.min(4, availableParallelism()),
+          isolate: false,
+          sequence: { groupOrder: 1 },
         },
       },
       {
         extends: true,
-        test: { ...browsers, name: "platform", include: ["test/platform/*.journey.ts"] },
+        test: { ...browsers, name: "platform", include: ["test/platform/*.journey.ts"], fileParallelism: false },
       },
     ],
   },

@@ -7,8 +7,7 @@ const { open, mock } = journey();
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 const crane = { name: "crane.png", mimeType: "image/png", buffer: paint(3000, 2000, [120, 140, 180]) };
 
-/** Waits as long as the other steps do. */
-const soon = <T>(look: () => T) => expect.poll(look, { timeout: 20_000 });
+const soon = <T>(look: () => T) => expect.poll(look);
 /** Is 0 until the picture has come. */
 const widthOf = (picture: Locator) => picture.evaluate((image) => (image as HTMLImageElement).naturalWidth);
 const text = (page: Page) => page.locator("textarea").first();
@@ -136,7 +135,7 @@ describe("an author", () => {
     const asked = page.waitForResponse("**/api/v1/uploads/addresses");
     await add("The map again", 72);
     expect((await (await asked).json()).addresses).toHaveLength(2);
-    expect(await notice.count()).toBe(0);
+    await soon(() => notice.count()).toBe(0);
   });
 
   it("goes on with a document after the connection was lost", async () => {

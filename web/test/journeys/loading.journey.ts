@@ -35,7 +35,7 @@ it.each([
   const shown = page.locator(picture).first();
   const source = () => shown.evaluate((image: HTMLImageElement) => image.currentSrc.replace(location.origin, ""));
 
-  await expect.poll(source, { timeout: 20_000 }).toMatch(/^\/images\//);
+  await expect.poll(source).toMatch(/^\/images\//);
   expect(await source()).toBe(asked.find((one) => one.startsWith("/images/")));
 });
 

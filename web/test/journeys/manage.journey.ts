@@ -28,7 +28,7 @@ describe("the settings of a space", () => {
 
     await button(page, /^Admit .*سلمى الزين/).click();
     await page.getByText("is a member now.").waitFor();
-    expect(await page.evaluate(() => document.activeElement?.textContent)).toContain("is a member now.");
+    await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain("is a member now.");
     await button(page, "Refuse Sam Rivers").click();
     await page.getByRole("dialog").getByRole("button", { name: "Refuse" }).click();
     await page.getByText("Sam Rivers was not admitted.").waitFor();
@@ -79,7 +79,7 @@ describe("members", () => {
     await page.getByLabel("How much does the vote weigh?").fill("7");
     await button(page, "Save").click();
     await page.getByText("Vote weighs 7").waitFor();
-    expect(await page.evaluate(() => document.activeElement?.textContent)).toBe("Change");
+    await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toBe("Change");
 
     await button(page, "Remove Mei Tanaka").click();
     await page.getByRole("radio", { name: /^No, until/ }).check();
@@ -118,7 +118,7 @@ describe("invitations", () => {
   it("keep the list that was not sent", async () => {
     const page = await open(`${SETTINGS}/invitations`, { as: "ada" });
     await page.getByLabel("Who do you want to invite?").fill("rosa@example.org");
-    await page.waitForTimeout(600);
+    await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain("rosa@example.org");
     await page.reload();
 
     await button(page, "Invite 1 person").waitFor();

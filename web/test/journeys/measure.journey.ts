@@ -10,7 +10,7 @@ const measured = (page: Page) => page.waitForFunction(() => !Array.isArray(globa
 /** All reports, once there is one. */
 async function reports(): Promise<unknown[]> {
   const { measurements } = mock().data as unknown as { measurements: unknown[] };
-  await expect.poll(() => measurements.length, { timeout: 10_000 }).toBeGreaterThan(0);
+  await expect.poll(() => measurements.length).toBeGreaterThan(0);
   return measurements;
 }
 
@@ -18,9 +18,17 @@ it("tells how the pages felt when the person leaves, by template and not by addr
   const page = await open("/");
   await page.getByRole("heading", { name: "Decide together, and see that it was fair" }).waitFor();
   await measured(page);
+  await page.evaluate(() => {
+    // Browsers report only presses that take 16 ms or more, and only once they have painted.
+    addEventListener("click", () => {
+      for (const end = performance.now() + 40; performance.now() < end; );
+    });
+    new PerformanceObserver((list) => {
+      window.isPressReported ||= list.getEntries().some(({ interactionId }) => interactionId > 0);
+    }).observe({ type: "event", durationThreshold: 16 });
+  });
   await page.getByRole("button", { name: "Language and colours" }).click();
-  // The browser tells of a press once it has painted.
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+  await page.waitForFunction(() => window.isPressReported);
 
   await page.goto("about:blank");
 

@@ -37,7 +37,11 @@ describe("notifications", () => {
     await page.getByLabel("At what time?").selectOption("19");
     await page.getByText("Saved").waitFor();
     await page.getByLabel("For", { exact: true }).selectOption("Harbour Collective");
+    const saved = page.waitForResponse(
+      (answer) => answer.ok() && /"spaceId":"/.test(answer.request().postData() ?? ""),
+    );
     await replies.selectOption("At once");
+    await saved;
     await page.getByRole("button", { name: "Same as all spaces" }).waitFor();
     await page.getByText("Saved").waitFor();
     await expectAccessible(page);

@@ -19,7 +19,7 @@ describe("registering", () => {
     await page.getByRole("button", { name: "Create my account" }).click();
 
     await page.getByRole("heading", { name: "Welcome!" }).waitFor();
-    expect(await page.evaluate(() => document.activeElement?.tagName)).toBe("H1");
+    await expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).toBe("H1");
     await page.getByText("We have sent a mail to zoe@example.org.").waitFor();
     await page.getByRole("button", { name: "Zoë Łukasz: your menu" }).waitFor();
     await expectAccessible(page);

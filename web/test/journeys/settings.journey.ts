@@ -60,8 +60,12 @@ describe("settings", () => {
     await page.getByRole("button", { name: "Sign out" }).click();
     await page.getByRole("main").getByRole("link", { name: "Sign in" }).click();
     // The device may offer the passkey by itself.
-    const press = page.getByRole("button", { name: "Use a passkey" }).click({ timeout: 5000 });
-    await Promise.all([press.catch(() => {}), page.getByRole("heading", { name: "How you sign in" }).waitFor()]);
+    page
+      .getByRole("button", { name: "Use a passkey" })
+      .click()
+      .catch(() => {});
+    await page.getByRole("heading", { name: "How you sign in" }).waitFor();
+    await page.getByRole("button", { name: "Ada Okafor: your menu" }).waitFor();
   });
 
   it("set up an authenticator app by its picture", async () => {

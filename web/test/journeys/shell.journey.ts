@@ -34,7 +34,9 @@ it("lists what is missing, with links to the fields", async () => {
 
   await dialog.getByRole("link", { name: "Password: Please fill this in." }).click();
 
-  expect(await dialog.getByLabel("Password").evaluate((field) => field === document.activeElement)).toBe(true);
+  await expect
+    .poll(() => dialog.getByLabel("Password").evaluate((field) => field === document.activeElement))
+    .toBe(true);
   await expectAccessible(page);
 });
 
@@ -107,7 +109,7 @@ it("moves the focus to the heading of the next page, and back", async () => {
 
   await page.getByRole("link", { name: "To the start page" }).click();
   await page.getByRole("heading", { name: "Decide together, and see that it was fair" }).waitFor();
-  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe("H1");
+  await expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).toBe("H1");
 
   await page.goBack();
   await page.getByRole("heading", { name: "There is nothing here" }).waitFor();
@@ -121,7 +123,7 @@ it("keeps the page, and what was typed, when a link leads to a place on it", asy
   await page.keyboard.press("Enter");
 
   await page.waitForURL(/#main$/);
-  expect(await page.evaluate(() => document.activeElement?.id)).toBe("main");
+  await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe("main");
   expect(await page.getByLabel("Title").inputValue()).toBe("Trees");
 });
 

@@ -70,7 +70,7 @@ describe("voting", () => {
 
     await stored(page).waitFor();
     expect(adas(QUAY)).toMatchObject({ choice: 2, revision: 1 });
-    expect(await stored(page).evaluate((heading) => heading === document.activeElement)).toBe(true);
+    await expect.poll(() => stored(page).evaluate((heading) => heading === document.activeElement)).toBe(true);
     await expectAccessible(page);
 
     await page.getByRole("button", { name: "Change my vote" }).click();
@@ -94,7 +94,7 @@ describe("voting", () => {
     Object.assign(mock().data, { isDown: false });
 
     // It is asked again without a press.
-    await stored(page).waitFor({ timeout: 60_000 });
+    await stored(page).waitFor();
     expect(adas(QUAY)).toMatchObject({ choice: 1, revision: 1 });
   });
 
@@ -155,7 +155,9 @@ describe("voting", () => {
       await page.getByRole("button", { name, exact: true }).click();
     }
     await page.getByRole("button", { name: "Move Mieten up" }).press("Enter");
-    expect(await page.evaluate(() => document.activeElement?.getAttribute("aria-label"))).toBe("Move Mieten up");
+    await expect
+      .poll(() => page.evaluate(() => document.activeElement?.getAttribute("aria-label")))
+      .toBe("Move Mieten up");
     await page.getByText("Mieten: place 2").waitFor({ state: "attached" });
     await expectAccessible(page);
 
@@ -228,7 +230,10 @@ describe("the running count", () => {
 
   it("comes as a stream where the platform has one", async () => {
     Object.assign(mock().data, { hasStreams: true });
-    const page = await open(pathOf(QUAY));
+    const asked = [];
+    const page = await open(pathOf(QUAY), {
+      before: async (one) => one.on("request", (request) => asked.push(request.url())),
+    });
     await page.getByText(ballots(32)).waitFor();
 
     const ada = await open(pathOf(QUAY), { as: "ada" });
@@ -236,7 +241,8 @@ describe("the running count", () => {
     await ada.getByRole("button", { name: "Check my vote" }).click();
     await ada.getByRole("button", { name: "Vote", exact: true }).click();
 
-    await page.getByText(ballots(33)).waitFor({ timeout: 4000 });
+    await page.getByText(ballots(33)).waitFor();
+    expect(asked.flatMap((url) => /\/(stream|tally)$/.exec(url)?.[1] ?? [])).toEqual(["stream"]);
   });
 
   it("is asked for again and again where there is no stream", async () => {
@@ -246,7 +252,7 @@ describe("the running count", () => {
     const ballot = { choice: 1, castAt: data.at(0) };
     data.ballots.set(data.people[0]?.id ?? "", new Map([[proposal(QUAY).id, ballot]]));
 
-    await page.getByText(ballots(33)).waitFor({ timeout: 20_000 });
+    await page.getByText(ballots(33)).waitFor();
   });
 
   it("stays hidden where the rules want it", async () => {
