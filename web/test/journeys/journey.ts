@@ -104,10 +104,13 @@ function visits<S extends Site>(start: () => Promise<S>) {
 }
 
 /** Finds nothing that axe knows to keep people out, and nothing wider than the window. */
-export async function expectAccessible(page: Page): Promise<void> {
-  // All rules run. The legacy mode leaves out only frames of other origins, which the app cannot have, and saves opening
+export async function expectAccessible(page: Page, { except = [] } = {}): Promise<void> {
+  // The legacy mode leaves out only frames of other origins, which the app cannot have, and saves opening
   // a second page. `resultTypes` saves describing the elements that pass.
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ["violations"] });
+  const axe = new AxeBuilder({ page })
+    .setLegacyMode()
+    .options({ resultTypes: ["violations"] })
+    .disableRules(except);
   const { violations } = await axe.analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join("\n")}`)).toEqual([]);
   const [wide, window] = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);

@@ -68,10 +68,12 @@ export function violationsOf({ method, path, status, contentType, body = "" }) {
   return [...new Set(flaws)].map((flaw) => `${operation.name} ${status}: ${flaw}`);
 }
 
-/** `default` stands only for errors that every route can have. A route that answers 404 or 409 must list it. */
+/** Errors that the gateway or the framework can answer at every route. */
+const isGeneral = (status) => status === 406 || status === 429 || status >= 500;
+
+/** `default` stands only for general errors. A route that answers 404 or 409 must list it. */
 function keyOf(responses, status) {
-  const isGeneral = status === 406 || status === 429 || status >= 500;
-  return isGeneral && !(status in responses) ? "default" : String(status);
+  return isGeneral(status) && !(status in responses) ? "default" : String(status);
 }
 
 function flawsOf(operation, status, type, body) {
@@ -117,7 +119,7 @@ function flawsOfJson({ contract, responses, pointer }, status, type, text) {
 
 /** The schema of errors is the same for a whole service. The examples tell which codes a route has for a status. */
 function flawsOfProblem(problem, status, { examples = {} }) {
-  const codes = Object.values(examples).map(({ value }) => value.code);
+  const codes = isGeneral(status) ? [] : Object.values(examples).map(({ value }) => value.code);
   return [
     ...(problem.status === status ? [] : [`status is ${problem.status} in the body`]),
     ...(codes.length === 0 || codes.includes(problem.code)

@@ -24,6 +24,7 @@ it("accepts answers that keep to their contract", () => {
   expect(check("POST /api/v1/auth/forgot-password", 202)).toEqual([]);
   expect(problem("GET /api/v1/users/me", 401, "unauthenticated")).toEqual([]);
   expect(problem("GET /api/v1/users/me", 502, "bad-gateway")).toEqual([]);
+  expect(problem("GET /api/v1/proposals", 503, "unavailable")).toEqual([]);
 });
 
 it("prefers the route with fewer parameters", () => {
