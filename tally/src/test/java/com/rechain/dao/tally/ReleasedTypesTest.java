@@ -17,16 +17,36 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were written against a released version find every public type and member. */
+/**
+ * Programs that were written against a released version find every public type and member. Leaves
+ * the list of this version in {@code target/tally-types.txt}.
+ */
 class ReleasedTypesTest {
     private static final Path CLASSES = Path.of("target/classes");
-    private static final Path RELEASED = Path.of("src/test/resources/released-types.txt");
+    private static final Path RELEASES = Path.of("../contracts/released");
+    private static final String LIST = "tally-types.txt";
 
     @Test
     void everyPublicTypeAndMemberIsStillThere() throws Exception {
-        List<String> released = Files.readAllLines(RELEASED);
+        SortedSet<String> offered = offered();
+        Files.write(CLASSES.resolveSibling(LIST), offered);
 
-        assertThat(offered()).hasSizeGreaterThan(500).containsAll(released);
+        assertThat(releases())
+                .isNotEmpty()
+                .allSatisfy(release -> {
+                    List<String> released = Files.readAllLines(release.resolve(LIST));
+                    assertThat(released)
+                            .hasSizeGreaterThan(500)
+                            .filteredOn(line -> !offered.contains(line))
+                            .as("released, but missing now")
+                            .isEmpty();
+                });
+    }
+
+    private static List<Path> releases() throws IOException {
+        try (Stream<Path> releases = Files.list(RELEASES)) {
+            return releases.filter(Files::isDirectory).toList();
+        }
     }
 
     private static SortedSet<String> offered() throws Exception {

@@ -33,6 +33,16 @@ final class ApiCompatibility {
     }
 
     private void compare(String place, JsonNode was, JsonNode is) {
+        // Generated clients name their methods after it.
+        if (was.has("operationId") && !was.path("operationId").equals(is.path("operationId"))) {
+            found.add("%s: operationId is now %s".formatted(place, is.path("operationId")));
+        }
+        parameters(place, was, is);
+        body(place + " body", was.path("requestBody"), is.path("requestBody"));
+        responses(place, was, is);
+    }
+
+    private void parameters(String place, JsonNode was, JsonNode is) {
         for (JsonNode parameter : was.path("parameters")) {
             JsonNode same = find(is.path("parameters"), parameter);
             String inner = place + " " + parameter.path("name").asText();
@@ -48,11 +58,16 @@ final class ApiCompatibility {
                 found.add(place + " " + parameter.path("name").asText() + ": now required");
             }
         }
-        contents(
-                Direction.WRITTEN,
-                place + " body",
-                was.path("requestBody"),
-                is.path("requestBody"));
+    }
+
+    private void body(String place, JsonNode was, JsonNode is) {
+        if (is.path("required").asBoolean() && !was.path("required").asBoolean()) {
+            found.add(place + ": now required");
+        }
+        contents(Direction.WRITTEN, place, was, is);
+    }
+
+    private void responses(String place, JsonNode was, JsonNode is) {
         for (Map.Entry<String, JsonNode> answer : was.path("responses").properties()) {
             JsonNode same = is.path("responses").path(answer.getKey());
             if (same.isMissingNode()) {
@@ -62,6 +77,15 @@ final class ApiCompatibility {
                 }
             } else {
                 contents(Direction.READ, place + " " + answer.getKey(), answer.getValue(), same);
+                headers(place + " " + answer.getKey(), answer.getValue(), same);
+            }
+        }
+    }
+
+    private void headers(String place, JsonNode was, JsonNode is) {
+        for (Map.Entry<String, JsonNode> header : was.path("headers").properties()) {
+            if (!is.path("headers").has(header.getKey())) {
+                found.add(place + " header " + header.getKey() + ": missing");
             }
         }
     }

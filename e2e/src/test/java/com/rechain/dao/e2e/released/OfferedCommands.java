@@ -1,5 +1,6 @@
 package com.rechain.dao.e2e.released;
 
+import com.rechain.dao.backup.BackupMain;
 import com.rechain.dao.devstack.cli.Dao;
 import com.rechain.dao.e2e.support.Command;
 import com.rechain.dao.perf.cli.Perf;
@@ -7,52 +8,89 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
-/** All commands of {@code ./dao}, alone and with each of their flags, read from their help. */
+/**
+ * All commands of {@code ./dao} and of the backup program, alone and with each of their flags. A
+ * flag counts only if the code knows it: a line in the help is not enough.
+ */
 final class OfferedCommands {
-    private static final Pattern USAGE = Pattern.compile("(?m)^ *(\\./dao(?: [a-z]+)+)(.*)$");
-    private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--?[a-z][a-z-]*");
+    /** A command at the beginning of a line, and its text up to the next command or empty line. */
+    private static final Pattern USAGE =
+            Pattern.compile("(?m)^ *(\\./dao(?: [a-z]+)+)(.*(?:\\n +(?!\\./dao )\\S.*)*)");
 
-    private final SortedSet<String> offered = new TreeSet<>();
+    private static final Pattern FLAG = Pattern.compile("(?<![\\w:-])--?[a-z][a-z0-9-]*");
+    private static final String BENCH =
+            "perf/src/main/java/com/rechain/dao/perf/bench/BenchArguments.java";
+
+    private final SortedSet<String> offered = new TreeSet<>(Set.of("./dao help"));
 
     static SortedSet<String> all() throws IOException {
         OfferedCommands commands = new OfferedCommands();
-        commands.addUsage(Command.of("sh", "dao", "help").run());
-        commands.offered.add("./dao help");
-        commands.addUsage(perfUsage().replaceAll("(?m)^ +", "./dao perf "));
-        CommandLine dao = new CommandLine(Dao.class);
-        dao.getSubcommands().forEach((name, command) -> commands.add("./dao " + name, command));
+        commands.addScript(Command.of("sh", "dao", "help").run());
+        USAGE.matcher(perfUsage().replaceAll("(?m)^ +", "./dao perf "))
+                .results()
+                .forEach(usage -> commands.add(usage.group(1), flags(usage.group(2))));
+        CommandLine backup = new CommandLine(BackupMain.class);
+        commands.add(backup.getCommandName(), backup);
         return commands.offered;
     }
 
-    /** Each line has a command and its arguments. */
-    private void addUsage(String lines) {
-        USAGE.matcher(lines)
-                .results()
-                .forEach(line -> {
-                    offered.add(line.group(1));
-                    FLAG.matcher(line.group(2))
-                            .results()
-                            .forEach(flag -> offered.add(line.group(1) + " " + flag.group()));
-                });
+    /** Adds the commands in the help of the script, but for those that {@code Perf} lists. */
+    private void addScript(String help) {
+        CommandLine dao = new CommandLine(Dao.class);
+        Set<String> known = flagsInCode(help);
+        for (MatchResult usage : USAGE.matcher(help).results().toList()) {
+            String word = usage.group(1).split(" ", -1)[1];
+            CommandLine inJava = dao.getSubcommands().get(word);
+            if (inJava != null) {
+                add("./dao " + word, inJava);
+            } else if (!word.equals("perf")) {
+                Set<String> flags = flags(usage.group(2));
+                flags.retainAll(known);
+                add(usage.group(1), flags);
+            }
+        }
     }
 
-    /** Adds the flags and subcommands of a command. The command itself is added from the help. */
     private void add(String name, CommandLine command) {
-        command.getCommandSpec()
-                .optionsMap()
-                .keySet()
-                .forEach(flag -> offered.add(name + " " + flag));
-        command.getSubcommands()
-                .forEach((word, inner) -> {
-                    offered.add(name + " " + word);
-                    add(name + " " + word, inner);
-                });
+        add(name, command.getCommandSpec().optionsMap().keySet());
+        command.getSubcommands().forEach((word, inner) -> add(name + " " + word, inner));
+    }
+
+    private void add(String name, Set<String> flags) {
+        offered.add(name);
+        flags.forEach(flag -> offered.add(name + " " + flag));
+    }
+
+    /** The flags in the code that reads them without picocli, outside of help and comments. */
+    private static Set<String> flagsInCode(String help) {
+        List<Path> files =
+                new ArrayList<>(
+                        ProjectFiles.below(ProjectFiles.ROOT.resolve("devstack/shell"), ""));
+        files.add(ProjectFiles.ROOT.resolve("dao"));
+        files.add(ProjectFiles.ROOT.resolve(BENCH));
+        Set<String> helpLines = help.lines().collect(Collectors.toSet());
+        return flags(
+                files.stream()
+                        .flatMap(file -> ProjectFiles.text(file).lines())
+                        .filter(line -> !helpLines.contains(line) && !line.strip().startsWith("#"))
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private static Set<String> flags(String text) {
+        return FLAG.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Runs {@code Perf} without a command: it prints its usage and exits. */

@@ -1,74 +1,94 @@
 package com.rechain.dao.e2e.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.e2e.released.SchemaCompatibility.Direction;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The API, the events and the chart's values are compatible with all released versions. */
+/** The API, events, chart values and migrations are compatible with all released versions. */
 class ReleasedContractsTest {
-    private static final Path CONTRACTS = Released.ROOT.resolve("contracts");
-    private static final Path CHART = Released.ROOT.resolve("helm/rechain-dao");
-
-    @Test
-    void everyRouteIsCompatible() {
+    @ParameterizedTest
+    @MethodSource(Release.ALL)
+    void everyRouteIsCompatible(Release release) {
         List<String> breaches = new ArrayList<>();
-        for (Path folder : Released.folders("openapi")) {
-            for (Path file : Released.files(folder)) {
-                Path now = CONTRACTS.resolve("openapi").resolve(file.getFileName());
-                breaches.addAll(
-                        new ApiCompatibility(Released.read(file), Released.read(now)).breaches());
+        for (Path file : release.files("openapi")) {
+            JsonNode before = ProjectFiles.tree(file);
+            assertThat(before.path("paths")).as("routes in %s", file).isNotEmpty();
+            Path now = ProjectFiles.CONTRACTS.resolve("openapi").resolve(file.getFileName());
+            if (Files.exists(now)) {
+                breaches.addAll(new ApiCompatibility(before, ProjectFiles.tree(now)).breaches());
+            } else {
+                breaches.add(file.getFileName() + ": missing");
             }
         }
 
-        Released.assertKept("openapi", breaches);
+        release.assertKept("openapi", breaches);
     }
 
-    @Test
-    void everyEventIsCompatible() {
+    @ParameterizedTest
+    @MethodSource(Release.ALL)
+    void everyEventIsCompatible(Release release) {
         List<String> breaches = new ArrayList<>();
-        for (Path folder : Released.folders("events")) {
-            for (Path file : Released.files(folder)) {
-                Path now = CONTRACTS.resolve("events").resolve(file.getFileName());
-                String name = file.getFileName().toString().replace(".schema.json", "");
-                if (Files.exists(now)) {
-                    breaches.addAll(compare(Direction.READ, name, file, now));
-                    // Events that were sent long ago are still read.
-                    breaches.addAll(compare(Direction.WRITTEN, name, file, now));
-                } else {
-                    breaches.add(name + ": missing");
-                }
+        for (Path file : release.files("events")) {
+            Path now = ProjectFiles.CONTRACTS.resolve("events").resolve(file.getFileName());
+            if (Files.exists(now)) {
+                breaches.addAll(compare(Direction.READ, file, now));
+                // Events that were sent long ago are still read.
+                breaches.addAll(compare(Direction.WRITTEN, file, now));
+            } else {
+                breaches.add(name(file) + ": missing");
             }
         }
 
-        Released.assertKept("events", breaches);
+        release.assertKept("events", breaches);
     }
 
-    @Test
-    void theChartAcceptsOldValues() {
+    @ParameterizedTest
+    @MethodSource(Release.ALL)
+    void theChartAcceptsOldValues(Release release) {
+        Path folder = release.folder().resolve("chart");
         List<String> breaches = new ArrayList<>();
-        for (Path folder : Released.folders("chart")) {
-            Path chart = folder.resolve("values.schema.json");
-            Path service = folder.resolve("dao-service.schema.json");
-            Path charts = CHART.resolve("charts/dao-service/values.schema.json");
-            breaches.addAll(
-                    compare(
-                            Direction.WRITTEN,
-                            "chart",
-                            chart,
-                            CHART.resolve("values.schema.json")));
-            breaches.addAll(compare(Direction.WRITTEN, "service", service, charts));
-        }
+        ProjectFiles.CHART.forEach((name, now) ->
+                breaches.addAll(compare(Direction.WRITTEN, folder.resolve(name), now)));
 
-        Released.assertKept("chart", breaches);
+        release.assertKept("chart", breaches);
     }
 
-    private static List<String> compare(Direction direction, String name, Path was, Path is) {
-        JsonNode before = Released.read(was);
-        JsonNode now = Released.read(is);
-        return new SchemaCompatibility(before, now, direction).breaches(name, before, now);
+    /** Flyway refuses to start on a database whose migrations differ from the files. */
+    @ParameterizedTest
+    @MethodSource(Release.ALL)
+    void noMigrationHasChanged(Release release) throws NoSuchAlgorithmException {
+        assertThat(release.missing("migrations.txt", Migrations.all()))
+                .as("migrations of %s that were edited or removed", release)
+                .isEmpty();
+    }
+
+    /** The tests of {@code data} and {@code backup} read it. */
+    @ParameterizedTest
+    @MethodSource(Release.ALL)
+    void dataOfTheReleaseIsKept(Release release) {
+        Path all = ProjectFiles.ROOT.resolve("e2e/src/test/resources/released");
+        // It was released before there were backups.
+        String data = release.commit().equals("ce490cf") ? "users.sql.gz" : "backup.zip";
+
+        assertThat(all.resolve(release.commit()).resolve(data)).isNotEmptyFile();
+    }
+
+    private static List<String> compare(Direction direction, Path was, Path is) {
+        JsonNode before = ProjectFiles.tree(was);
+        JsonNode now = ProjectFiles.tree(is);
+        assertThat(before.path("properties")).as("fields in %s", was).isNotEmpty();
+        return new SchemaCompatibility(before, now, direction).breaches(name(was), before, now);
+    }
+
+    private static String name(Path schema) {
+        return schema.getFileName().toString().replace(".schema.json", "");
     }
 }

@@ -1,42 +1,49 @@
 package com.rechain.dao.e2e.released;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedSet;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * All settings and commands of released versions still exist. Reads the compiled services, so it
- * runs after they are built.
+ * runs after they are built. Leaves the lists of this version in {@code target/release}.
  */
 class ReleasedSettingsIT {
-    @Test
-    void everySettingIsStillRead() throws IOException {
-        SortedSet<String> now = Settings.all(Released.ROOT);
+    private static SortedSet<String> settings;
+    private static SortedSet<String> commands;
 
-        assertThat(now).hasSizeGreaterThan(100);
-        Released.assertKept("settings", missing("settings.txt", now));
+    @BeforeAll
+    static void listWhatIsOffered() throws IOException, NoSuchAlgorithmException {
+        settings = Settings.all();
+        commands = OfferedCommands.all();
+
+        Path lists = Files.createDirectories(Path.of("target", "release"));
+        Files.write(lists.resolve("settings.txt"), settings);
+        Files.write(lists.resolve("commands.txt"), commands);
+        Files.write(lists.resolve("migrations.txt"), Migrations.all());
+    }
+
+    /** A line of settings.txt without a process holds if any process reads the setting. */
+    @ParameterizedTest
+    @MethodSource(Release.ALL)
+    void everySettingIsStillRead(Release release) {
+        Set<String> now = new HashSet<>(settings);
+        settings.forEach(line -> now.add(line.substring(line.indexOf(' ') + 1)));
+
+        release.assertKept("settings", release.missing("settings.txt", now));
     }
 
     /** Each line of commands.txt is a command, alone or with one flag. */
-    @Test
-    void everyCommandStillHasItsFlags() throws IOException {
-        Released.assertKept("commands", missing("commands.txt", OfferedCommands.all()));
-    }
-
-    /** The lines of a released list that are not in {@code now}. */
-    private static List<String> missing(String list, SortedSet<String> now) throws IOException {
-        List<String> missing = new ArrayList<>();
-        for (Path file : Released.folders(list)) {
-            Files.readAllLines(file).stream()
-                    .filter(line -> !now.contains(line))
-                    .forEach(missing::add);
-        }
-        return missing;
+    @ParameterizedTest
+    @MethodSource(Release.ALL)
+    void everyCommandStillHasItsFlags(Release release) {
+        release.assertKept("commands", release.missing("commands.txt", commands));
     }
 }

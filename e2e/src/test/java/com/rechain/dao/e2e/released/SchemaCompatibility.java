@@ -24,6 +24,10 @@ final class SchemaCompatibility {
     private static final List<String> LOWER_LIMITS =
             List.of("minLength", "minimum", "minItems", "minProperties");
 
+    /** Rules whose strictness cannot be compared: any change counts. */
+    private static final List<String> OTHER_RULES =
+            List.of("pattern", "const", "not", "propertyNames", "uniqueItems");
+
     private final JsonNode oldDocument;
     private final JsonNode newDocument;
     private final Direction direction;
@@ -58,10 +62,13 @@ final class SchemaCompatibility {
             return;
         }
         compareTypes(place, was, is, found);
+        compareValues(place, was, is, found);
         compareLimits(place, was, is, found);
+        compareRules(place, was, is, found);
         compareProperties(place, was, is, found);
         for (String part : List.of("items", "additionalProperties")) {
-            if (was.path(part).isObject() && is.path(part).isObject()) {
+            if (was.path(part).isObject()
+                    && (is.path(part).isObject() || direction == Direction.READ)) {
                 compare(place + "[]", was.path(part), is.path(part), found);
             }
         }
@@ -95,10 +102,16 @@ final class SchemaCompatibility {
         if (!kept) {
             found.add("%s: type %s is now %s".formatted(place, before, now));
         }
-        if (direction == Direction.WRITTEN && is.has("enum")) {
+    }
+
+    private void compareValues(String place, JsonNode was, JsonNode is, List<String> found) {
+        if (is.has("enum")) {
             Set<String> gone = words(was.path("enum"));
             gone.removeAll(words(is.path("enum")));
-            if (!gone.isEmpty() || !was.has("enum")) {
+            if (direction == Direction.READ) {
+                // Programs look for these values, such as the codes of errors.
+                gone.forEach(value -> found.add("%s %s: no longer sent".formatted(place, value)));
+            } else if (!gone.isEmpty() || !was.has("enum")) {
                 found.add("%s: no longer takes %s".formatted(place, gone));
             }
         }
@@ -119,9 +132,24 @@ final class SchemaCompatibility {
                 found.add("%s: %s is now %s".formatted(place, limit, is.path(limit)));
             }
         }
-        if (is.has("pattern") && !is.path("pattern").equals(was.path("pattern"))) {
-            found.add("%s: pattern is now %s".formatted(place, is.path("pattern")));
+    }
+
+    private void compareRules(String place, JsonNode was, JsonNode is, List<String> found) {
+        if (direction == Direction.READ) {
+            return;
         }
+        for (String rule : OTHER_RULES) {
+            if (is.has(rule) && !is.path(rule).equals(was.path(rule))) {
+                found.add("%s: %s is now %s".formatted(place, rule, is.path(rule)));
+            }
+        }
+        if (isClosed(is) && !isClosed(was)) {
+            found.add(place + ": no longer takes other fields");
+        }
+    }
+
+    private static boolean isClosed(JsonNode schema) {
+        return !schema.path("additionalProperties").asBoolean(true);
     }
 
     private void compareProperties(String place, JsonNode was, JsonNode is, List<String> found) {
@@ -172,7 +200,7 @@ final class SchemaCompatibility {
     private static JsonNode resolved(JsonNode document, JsonNode schema) {
         JsonNode target = schema;
         while (target.has("$ref")) {
-            target = document.at(target.path("$ref").asText().substring(1));
+            target = document.requiredAt(target.path("$ref").asText().substring(1));
         }
         return target;
     }

@@ -26,6 +26,9 @@ class SchemaCompatibilityTest {
                     {'type':'integer'}              | {'type':'integer','minimum':1}              | it: minimum is now 1
                     {'type':'string'}               | {'type':'string','pattern':'x'}             | it: pattern is now "x"
                     {'enum':['A','B']}              | {'enum':['B','C']}                          | it: no longer takes [A]
+                    {'type':'array'}                | {'type':'array','uniqueItems':true}         | it: uniqueItems is now true
+                    {'type':'string'}               | {'type':'string','not':{'const':'x'}}       | it: not is now {"const":"x"}
+                    {'type':'object'}               | {'additionalProperties':false}              | it: no longer takes other fields
                     {'type':'object'}               | {'type':'object','required':['a']}          | it.a: now required
                     {'type':'string'}               | {'anyOf':[{'type':'null'},{'type':'array'}]} | it: none of the alternatives is what it was
                     """)
@@ -41,6 +44,8 @@ class SchemaCompatibilityTest {
                     """
                     {'properties':{'a':{}}}            | {}                                  | it.a: missing
                     {'type':'object','required':['a']} | {'type':'object'}                   | it.a: no longer certain
+                    {'enum':['A','B']}                 | {'enum':['B','C']}                  | it A: no longer sent
+                    {'items':{'properties':{'a':{}}}}  | {}                                  | it[].a: missing
                     {'items':{'type':'string'}}        | {'items':{'type':['string','integer']}} | it[]: type [string] is now [string, integer]
                     """)
     void changesThatBreakReadersAreFound(String before, String now, String breach)

@@ -1,15 +1,16 @@
 package com.rechain.dao.e2e.released;
 
+import com.rechain.dao.devstack.fleet.ServiceName;
 import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaParameterizedType;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,40 +20,56 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds all settings of the services: configuration keys and environment variables. */
+/** Finds the settings of each process: configuration keys and environment variables. */
 final class Settings {
-    private static final List<String> MODULES =
-            List.of(
-                    "platform/core",
-                    "platform/service",
-                    "user-service",
-                    "proposal-service",
-                    "voting-service",
-                    "notification-service",
-                    "media-service",
-                    "gateway");
     private static final String CONFIG = "io.smallrye.config.";
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{(DAO_[A-Z_]+)");
-    private static final Pattern PROPERTY =
-            Pattern.compile("@ConfigProperty\\(\\s*name = \"(dao\\.[a-z.-]+)\"");
-    private static final Pattern TEXTS = Pattern.compile("\\.(java|properties)$");
+    private static final Pattern IN_PROPERTIES = Pattern.compile("\\$\\{([\\w.-]+)");
+    private static final Pattern IN_JAVA =
+            Pattern.compile("(?:@ConfigProperty\\(\\s*name = \"|\"\\$\\{)(dao\\.[\\w.-]+)");
     private static final Pattern WORD = Pattern.compile("([a-z0-9])([A-Z])");
 
     private final SortedSet<String> names = new TreeSet<>();
 
-    static SortedSet<String> all(Path root) throws IOException {
-        Settings settings = new Settings();
-        List<Path> classes =
-                MODULES.stream().map(module -> root.resolve(module + "/target/classes")).toList();
-        for (JavaClass type : new ClassFileImporter().importPaths(classes)) {
-            type.tryGetAnnotationOfType(CONFIG + "ConfigMapping")
-                    .ifPresent(mapping -> settings.add(text(mapping, "prefix"), type));
+    /** Lines such as {@code gateway DAO_HTTP_PORT}. */
+    static SortedSet<String> all() {
+        List<Path> folders =
+                Arrays.stream(ServiceName.values())
+                        .flatMap(process -> modulesOf(process).stream())
+                        .distinct()
+                        .map(Settings::classesOf)
+                        .toList();
+        JavaClasses classes = new ClassFileImporter().importPaths(folders);
+        SortedSet<String> lines = new TreeSet<>();
+        for (ServiceName process : ServiceName.values()) {
+            Settings settings = new Settings();
+            modulesOf(process).forEach(module -> settings.addModule(module, classes));
+            settings.names.forEach(name -> lines.add(process.text() + " " + name));
         }
-        for (String module : MODULES) {
-            settings.addNamed(VARIABLE, root.resolve(module + "/src/main/resources"));
-            settings.addNamed(PROPERTY, root.resolve(module + "/src/main/java"));
+        return lines;
+    }
+
+    /** The modules that make up a process. The gateway does not use platform/service. */
+    static List<Path> modulesOf(ServiceName process) {
+        Stream<String> modules =
+                process == ServiceName.GATEWAY
+                        ? Stream.of(process.text(), "platform/core")
+                        : Stream.of(process.text(), "platform/core", "platform/service");
+        return modules.map(ProjectFiles.ROOT::resolve).toList();
+    }
+
+    private static Path classesOf(Path module) {
+        return module.resolve("target/classes");
+    }
+
+    private void addModule(Path module, JavaClasses classes) {
+        for (JavaClass type : classes) {
+            if (Path.of(type.getSource().orElseThrow().getUri()).startsWith(classesOf(module))) {
+                type.tryGetAnnotationOfType(CONFIG + "ConfigMapping")
+                        .ifPresent(mapping -> add(text(mapping, "prefix"), type));
+            }
         }
-        return settings.names;
+        addNamed(IN_PROPERTIES, module.resolve("src/main/resources"), ".properties");
+        addNamed(IN_JAVA, module.resolve("src/main/java"), ".java");
     }
 
     private void add(String prefix, JavaClass mapping) {
@@ -99,17 +116,11 @@ final class Settings {
         return annotation.get(property).map(Object::toString).orElse("");
     }
 
-    private void addNamed(Pattern pattern, Path folder) throws IOException {
-        if (Files.notExists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(f -> TEXTS.matcher(f.toString()).find()).toList()) {
-                pattern.matcher(Files.readString(file))
-                        .results()
-                        .map(result -> result.group(1))
-                        .forEach(names::add);
-            }
+    private void addNamed(Pattern pattern, Path folder, String ending) {
+        for (Path file : ProjectFiles.below(folder, ending)) {
+            pattern.matcher(ProjectFiles.text(file))
+                    .results()
+                    .forEach(result -> names.add(result.group(1)));
         }
     }
 }

@@ -5,9 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.test.folder.DaoRoot;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +14,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipFile;
 
 /**
- * Results and receipts that released versions have stored, read from dumps of their databases.
- * Tests check that this version still understands them.
+ * Results and receipts that released versions have stored, read from their dumps and backups. Tests
+ * check that this version still understands them.
  */
 public final class ReleasedVotes {
     private static final Path VERSIONS = Path.of("e2e/src/test/resources/released");
@@ -42,29 +42,38 @@ public final class ReleasedVotes {
 
     private static List<JsonNode> objects(String table) {
         try (Stream<Path> versions = Files.list(DaoRoot.path().resolve(VERSIONS))) {
-            return versions.map(version -> version.resolve("voting.sql.gz"))
-                    .flatMap(dump -> objects(dump, "INSERT INTO `%s` ".formatted(table)))
+            return versions.flatMap(version -> statements(version, table).lines())
+                    .filter(line -> line.startsWith("INSERT INTO `%s` ".formatted(table)))
+                    .flatMap(line -> OBJECT.matcher(line).results())
+                    .map(text -> ESCAPED.matcher(text.group(1)).replaceAll("$1"))
+                    .map(json -> StrictJson.parse(json).orElseThrow())
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Stream<JsonNode> objects(Path dump, String insert) {
-        try (BufferedReader lines =
-                new BufferedReader(
-                        new InputStreamReader(
-                                new GZIPInputStream(Files.newInputStream(dump)), UTF_8))) {
-            return lines
-                    .lines()
-                    .filter(line -> line.startsWith(insert))
-                    .flatMap(line -> OBJECT.matcher(line).results())
-                    .map(text -> ESCAPED.matcher(text.group(1)).replaceAll("$1"))
-                    .map(json -> StrictJson.parse(json).orElseThrow())
-                    .toList()
-                    .stream();
+    private static String statements(Path version, String table) {
+        Path backup = version.resolve("backup.zip");
+        try {
+            return Files.exists(backup)
+                    ? fromBackup(backup, table)
+                    : fromDump(version.resolve("voting.sql.gz"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String fromBackup(Path backup, String table) throws IOException {
+        try (ZipFile zip = new ZipFile(backup.toFile());
+                InputStream entry = zip.getInputStream(zip.getEntry("voting/" + table + ".sql"))) {
+            return new String(entry.readAllBytes(), UTF_8);
+        }
+    }
+
+    private static String fromDump(Path dump) throws IOException {
+        try (InputStream content = new GZIPInputStream(Files.newInputStream(dump))) {
+            return new String(content.readAllBytes(), UTF_8);
         }
     }
 }

@@ -1,4 +1,4 @@
-# What a released version promised wrongly: a place as the tests of e2e name it, and why it is right now.
+# What this version promised wrongly: a place as the tests of e2e name it, and why it is right now.
 openapi:
   "put /api/v1/spaces/{idOrSlug}/delegations body.readable": >-
     It was described by mistake; who sent it was refused.
@@ -8,7 +8,3 @@ openapi:
   "put /api/v1/spaces/{idOrSlug}/settings body.timelock.minDelaySeconds": *asked
   "put /api/v1/spaces/{idOrSlug}/settings body.timelock.graceSeconds": *asked
   "put /api/v1/spaces/{idOrSlug}/settings body.onlyByProposal": *asked
-events: {}
-chart: {}
-settings: {}
-commands: {}

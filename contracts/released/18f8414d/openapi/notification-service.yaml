@@ -1,0 +1,1666 @@
+---
+openapi: 3.1.0
+components:
+  schemas:
+    DeliveryState:
+      type: string
+      enum:
+      - WAITING
+      - DONE
+      - FAILED
+    Instant:
+      type: string
+      format: date-time
+      examples:
+      - 2022-03-10T16:15:50Z
+    Notification:
+      type: object
+      required:
+      - id
+      - kind
+      - variant
+      - spaceId
+      - spaceName
+      - proposalId
+      - proposalTitle
+      - endsAt
+      - commentId
+      - actorId
+      - reason
+      - shownAt
+      - readAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        kind:
+          $ref: "#/components/schemas/NotificationKind"
+        variant:
+          type:
+          - string
+          - "null"
+          description: "What exactly happened, for kinds that have several cases."
+          anyOf:
+          - $ref: "#/components/schemas/Variant"
+          - type: "null"
+        spaceId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        spaceName:
+          type:
+          - string
+          - "null"
+        proposalId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        proposalTitle:
+          type:
+          - string
+          - "null"
+        endsAt:
+          type:
+          - string
+          - "null"
+          description: "When the vote ends, as it is known now."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        commentId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        actorId:
+          type:
+          - string
+          - "null"
+          description: "Who did it, if it was a person."
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        reason:
+          type:
+          - string
+          - "null"
+          description: What the actor wrote about it.
+        shownAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: Since when the app shows it.
+        readAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    NotificationKind:
+      type: string
+      enum:
+      - INVITED
+      - JOINED
+      - JOIN_REQUESTED
+      - VOTE_OPENED
+      - VOTE_ENDS_SOON
+      - RESULT
+      - DELEGATION
+      - REPLY
+      - MENTION
+      - MODERATION
+      - EXECUTION_FAILED
+    NotificationPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      - unread
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Notification"
+        nextCursor:
+          type:
+          - string
+          - "null"
+        unread:
+          type: integer
+          format: int32
+          description: How many are unread in all; 100 means 100 or more.
+    NotificationPreference:
+      type: object
+      required:
+      - kind
+      - app
+      - mail
+      properties:
+        kind:
+          $ref: "#/components/schemas/NotificationKind"
+        spaceId:
+          type:
+          - string
+          - "null"
+          description: The space for which it holds. Null for all spaces without a
+            preference of their own.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        app:
+          $ref: "#/components/schemas/Timing"
+          type: string
+          description: When the app shows it.
+        mail:
+          $ref: "#/components/schemas/Timing"
+          type: string
+          description: When it is mailed.
+    NotificationPreferences:
+      type: object
+      required:
+      - items
+      - summaryHour
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/NotificationPreference"
+          description: "One for each kind, and those for single spaces."
+        summaryHour:
+          type: integer
+          format: int32
+          description: "The hour of my daily summary, in the time zone of my profile."
+          maximum: 23
+          minimum: 0
+    NotificationPreferencesRequest:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/NotificationPreference"
+          description: Kinds that are missing are set back to their defaults.
+        summaryHour:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: "The hour of my daily summary, in the time zone of my profile.\
+            \ Null for the default."
+          maximum: 23
+          minimum: 0
+    NotificationsRead:
+      type: object
+      properties:
+        ids:
+          type:
+          - array
+          - "null"
+          maxItems: 100
+          minItems: 1
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The ids of those that were read.
+        until:
+          type:
+          - string
+          - "null"
+          description: Marks all that the app showed until then. Send the shownAt
+            of the newest one.
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    Timing:
+      type: string
+      enum:
+      - AT_ONCE
+      - DAILY
+      - NEVER
+    UUID:
+      type: string
+      format: uuid
+      pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    Variant:
+      type: string
+      enum:
+      - SUCCEEDED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - VETOED
+      - SURVEY_DONE
+      - CANCELED
+      - GIVEN
+      - TAKEN_BACK
+      - REMOVED
+      - BANNED
+      - REFUSED
+      - COMMENT_HIDDEN
+      - COMMENT_SHOWN
+      - COMMENT_TAKEN_DOWN
+      - COMMENT_REPORTED
+      - MUTED
+      - UNMUTED
+    Webhook:
+      type: object
+      required:
+      - id
+      - spaceId
+      - url
+      - events
+      - active
+      - createdBy
+      - createdAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        url:
+          type: string
+        events:
+          type: array
+          items:
+            type: string
+        active:
+          type: boolean
+        createdBy:
+          $ref: "#/components/schemas/UUID"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+    WebhookAttempt:
+      type: object
+      required:
+      - attempt
+      - startedAt
+      - endedAt
+      - result
+      - detail
+      properties:
+        attempt:
+          type: integer
+          format: int32
+          description: "The number of the attempt, from 1."
+        startedAt:
+          $ref: "#/components/schemas/Instant"
+        endedAt:
+          type:
+          - string
+          - "null"
+          description: "Null while it is running, or if it was interrupted."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        result:
+          description: "UNSURE: it is tried again. REFUSED: it is not."
+          anyOf:
+          - type:
+            - string
+            - "null"
+            enum:
+            - DONE
+            - UNSURE
+            - REFUSED
+          - type: "null"
+        detail:
+          type:
+          - string
+          - "null"
+          description: "What the receiver responded, or why there was no response."
+    WebhookDelivery:
+      type: object
+      required:
+      - id
+      - event
+      - state
+      - createdAt
+      - nextAttemptAt
+      - attempts
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        event:
+          type: string
+        state:
+          $ref: "#/components/schemas/DeliveryState"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        nextAttemptAt:
+          type:
+          - string
+          - "null"
+          description: When it is tried next. Null if it is not.
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        attempts:
+          type: array
+          items:
+            $ref: "#/components/schemas/WebhookAttempt"
+    WebhookDeliveryPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/WebhookDelivery"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    WebhookList:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Webhook"
+    WebhookRequest:
+      type: object
+      required:
+      - url
+      - events
+      properties:
+        url:
+          type: string
+          minLength: 1
+          examples:
+          - https://example.org/hook
+          maxLength: 2000
+        events:
+          type: array
+          maxItems: 50
+          minItems: 1
+          uniqueItems: true
+          items:
+            type: string
+          description: "Event types, such as proposal.concluded.v1."
+        active:
+          type:
+          - boolean
+          - "null"
+          description: "With false, nothing is sent. By default true."
+    Problem:
+      type: object
+      required:
+      - type
+      - title
+      - status
+      - detail
+      - code
+      additionalProperties: true
+      description: An error (RFC 9457); some have more fields
+      properties:
+        type:
+          type: string
+          description: "urn:rechain-dao:problem: and the code"
+        title:
+          type: string
+          description: The same for every occurrence
+        status:
+          type: integer
+          description: The HTTP status
+        detail:
+          type: string
+          description: "What is wrong with this request, for people"
+        code:
+          type: string
+          enum:
+          - bad-gateway
+          - forbidden
+          - gateway-timeout
+          - headers-too-large
+          - idempotency-key-reused
+          - internal-error
+          - malformed-request
+          - membership-unknown
+          - method-not-allowed
+          - not-acceptable
+          - not-found
+          - payload-too-large
+          - precondition-failed
+          - precondition-required
+          - request-timeout
+          - state-conflict
+          - too-many-requests
+          - too-many-webhooks
+          - unauthenticated
+          - unavailable
+          - unsupported-media-type
+          - uri-too-long
+          - webhooks-off
+          description: "The stable code of the error, for programs"
+        traceId:
+          type: string
+          description: Finds the request in the logs
+        errors:
+          type: array
+          items:
+            type: object
+            required:
+            - field
+            - rule
+            - message
+            description: A rule that the request breaks
+            properties:
+              field:
+                type: string
+                description: "Where: a field, a parameter, a header, a line"
+              rule:
+                type: string
+                description: The stable name of the rule
+              message:
+                type: string
+                description: "What is wrong, for people"
+          description: The rules that the request breaks
+  securitySchemes:
+    accessToken:
+      description: The access token of a sign-in
+      type: http
+      scheme: bearer
+      bearerFormat: JWT
+tags:
+- name: notifications
+- name: webhooks
+paths:
+  /api/v1/notifications:
+    get:
+      summary: "Lists my notifications, the newest first, with the number of unread\
+        \ ones"
+      operationId: listNotifications
+      tags:
+      - notifications
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - schema:
+          type: integer
+          default: 20
+          maximum: 100
+          minimum: 1
+        name: limit
+        in: query
+      - description: "With true, only those that are unread."
+        name: unread
+        in: query
+        schema:
+          type: boolean
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NotificationPage"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/notifications/preferences:
+    put:
+      summary: Sets how I am told of what
+      description: Replaces all preferences. They apply to what happens from now on.
+      operationId: setNotificationPreferences
+      tags:
+      - notifications
+      parameters:
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NotificationPreferencesRequest"
+        required: true
+      responses:
+        "200":
+          description: The new preferences
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NotificationPreferences"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: they have changed since they were read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "428":
+          description: "precondition-required: send If-Match"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-required:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-required
+                    title: The request must say which version it changes
+                    status: 428
+                    detail: Explains what is wrong with this request.
+                    code: precondition-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: Shows how I am told of what
+      description: The ETag names the version.
+      operationId: notificationPreferences
+      tags:
+      - notifications
+      responses:
+        "200":
+          description: "My preferences, complete with the defaults"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NotificationPreferences"
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/notifications/read:
+    post:
+      summary: Marks some or all of my notifications as read
+      description: Send either ids or until. Repeating it changes nothing.
+      operationId: markNotificationsRead
+      tags:
+      - notifications
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NotificationsRead"
+        required: true
+      responses:
+        "204":
+          description: They are marked as read
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{spaceId}/webhooks:
+    get:
+      summary: Lists the webhooks of a space
+      operationId: listWebhooks
+      tags:
+      - webhooks
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: All webhooks
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WebhookList"
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Adds a webhook to a space
+      description: "Each chosen event is sent as a signed POST. The key is the one\
+        \ of the space's proposals: GET /api/v1/proposals/webhook-key."
+      operationId: addWebhook
+      tags:
+      - webhooks
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WebhookRequest"
+        required: true
+      responses:
+        "201":
+          description: The webhook
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Webhook"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: webhooks-off; too-many-webhooks
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                webhooks-off:
+                  value:
+                    type: urn:rechain-dao:problem:webhooks-off
+                    title: Webhooks are turned off on this platform
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: webhooks-off
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                too-many-webhooks:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-webhooks
+                    title: The space has reached the limit of webhooks
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: too-many-webhooks
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{spaceId}/webhooks/{webhookId}:
+    get:
+      summary: Shows a webhook
+      description: The ETag names the version.
+      operationId: webhook
+      tags:
+      - webhooks
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: webhookId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The webhook
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Webhook"
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    put:
+      summary: Changes a webhook
+      operationId: setWebhook
+      tags:
+      - webhooks
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: webhookId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WebhookRequest"
+        required: true
+      responses:
+        "200":
+          description: The webhook as it is now
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Webhook"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: it has changed since it was read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "428":
+          description: "precondition-required: send If-Match"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-required:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-required
+                    title: The request must say which version it changes
+                    status: 428
+                    detail: Explains what is wrong with this request.
+                    code: precondition-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    delete:
+      summary: Removes a webhook
+      description: What has not been sent yet is not sent any more.
+      operationId: removeWebhook
+      tags:
+      - webhooks
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: webhookId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: It is removed
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries:
+    get:
+      summary: "Lists what was sent to a webhook, the newest first, with every attempt"
+      description: Deliveries are kept for 30 days.
+      operationId: listWebhookDeliveries
+      tags:
+      - webhooks
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: webhookId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - schema:
+          type: integer
+          default: 20
+          maximum: 100
+          minimum: 1
+        name: limit
+        in: query
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WebhookDeliveryPage"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries/{deliveryId}/send:
+    post:
+      summary: Sends a delivery again
+      description: With the same body and the same Dao-Delivery. Then it is tried
+        as a new one is.
+      operationId: sendWebhookAgain
+      tags:
+      - webhooks
+      parameters:
+      - name: deliveryId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: webhookId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "202":
+          description: It will be sent at once
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+info:
+  title: "REChain DAO: notifications"
+  version: "1"
+  description: "What each person is told, how they want to be told, and the webhooks\
+    \ of spaces. A query parameter that a route does not know, and a filter without\
+    \ a value, are refused with 400."

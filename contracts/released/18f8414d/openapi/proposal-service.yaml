@@ -1,0 +1,6207 @@
+---
+openapi: 3.1.0
+components:
+  schemas:
+    Action:
+      type: object
+      required:
+      - kind
+      properties:
+        kind:
+          $ref: "#/components/schemas/ActionKind"
+        url:
+          type: string
+          maxLength: 2000
+          description: "WEBHOOK: the https URL that gets a signed POST."
+        headers:
+          type: object
+          additionalProperties:
+            type: string
+          description: "WEBHOOK: at most 10 headers. They are public, like the whole\
+            \ action."
+        userId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "ROLE: the user who gets the role."
+        role:
+          $ref: "#/components/schemas/SpaceRole"
+          type: string
+          description: "ROLE: the new role."
+        changes:
+          type: object
+          additionalProperties: {}
+          description: "SETTINGS: a JSON merge patch for the settings of the space."
+        description:
+          type: string
+          maxLength: 5000
+          description: "MANUAL: what people have to do. An admin then marks it as\
+            \ done."
+    ActionKind:
+      type: string
+      enum:
+      - WEBHOOK
+      - ROLE
+      - SETTINGS
+      - MANUAL
+    ActionStatus:
+      type: string
+      enum:
+      - PENDING
+      - DONE
+      - FAILED
+    ApprovalRule:
+      type: object
+      required:
+      - base
+      - comparison
+      - numerator
+      - denominator
+      description: The share that must be in favour. Basic votes always have this
+        rule.
+      properties:
+        base:
+          type: string
+          enum:
+          - FOR_AGAINST
+          - CAST
+          - ELIGIBLE
+        comparison:
+          type: string
+          enum:
+          - GT
+          - GE
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    Attempt:
+      type: object
+      required:
+      - attempt
+      - startedAt
+      - endedAt
+      - result
+      - detail
+      properties:
+        attempt:
+          type: integer
+          format: int32
+          description: "The number of the attempt, from 1."
+        startedAt:
+          $ref: "#/components/schemas/Instant"
+        endedAt:
+          type:
+          - string
+          - "null"
+          description: "Null while the attempt is running, and if it was interrupted."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        result:
+          description: "UNSURE: it is retried. REFUSED: it is retried only when an\
+            \ admin asks for it."
+          anyOf:
+          - type:
+            - string
+            - "null"
+            enum:
+            - DONE
+            - UNSURE
+            - REFUSED
+          - type: "null"
+        detail:
+          type:
+          - string
+          - "null"
+          description: "What the receiver responded, or why there was no response."
+    CalendarAddress:
+      type: object
+      required:
+      - spaceId
+      - path
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        path:
+          type: string
+          examples:
+          - /api/v1/proposals/calendar/2BvhGkQbT1cMZ0n4w8s7yXaPq5rJdLfE
+          description: The path to subscribe to. Everyone who knows it can read the
+            titles of the space's votes.
+    CancelRequest:
+      type: object
+      required:
+      - reason
+      properties:
+        reason:
+          type: string
+          minLength: 1
+          maxLength: 5000
+          description: Public.
+    Cancellation:
+      type: object
+      required:
+      - at
+      - by
+      - reason
+      properties:
+        at:
+          $ref: "#/components/schemas/Instant"
+        by:
+          $ref: "#/components/schemas/UUID"
+        reason:
+          type: string
+    Comment:
+      type: object
+      required:
+      - id
+      - proposalId
+      - authorId
+      - parentId
+      - body
+      - createdAt
+      - deletedAt
+      - revision
+      - editedAt
+      - hiddenAt
+      - hideReason
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        authorId:
+          $ref: "#/components/schemas/UUID"
+        parentId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        body:
+          type:
+          - string
+          - "null"
+          description: Markdown. Null if the comment was taken down or is hidden.
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        deletedAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        revision:
+          type: integer
+          format: int32
+          description: "Counts the texts of the comment, from 1."
+        editedAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        hiddenAt:
+          type:
+          - string
+          - "null"
+          description: "When a moderator hid it, if it is hidden."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        hideReason:
+          type:
+          - string
+          - "null"
+          description: Why it is hidden.
+    CommentEditRequest:
+      type: object
+      required:
+      - body
+      properties:
+        body:
+          type: string
+          minLength: 1
+          maxLength: 5000
+          description: Markdown.
+    CommentHistory:
+      type: object
+      required:
+      - commentId
+      - revisions
+      properties:
+        commentId:
+          $ref: "#/components/schemas/UUID"
+        revisions:
+          type: array
+          items:
+            $ref: "#/components/schemas/CommentRevision"
+    CommentPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Comment"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    CommentReport:
+      type: object
+      required:
+      - proposalId
+      - commentId
+      - authorId
+      - body
+      - reporterId
+      - reason
+      - reportedAt
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        commentId:
+          $ref: "#/components/schemas/UUID"
+        authorId:
+          $ref: "#/components/schemas/UUID"
+        body:
+          type:
+          - string
+          - "null"
+          description: The comment. Null if it was taken down since.
+        reporterId:
+          $ref: "#/components/schemas/UUID"
+        reason:
+          type: string
+        reportedAt:
+          $ref: "#/components/schemas/Instant"
+    CommentReportPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/CommentReport"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    CommentRequest:
+      type: object
+      required:
+      - body
+      properties:
+        body:
+          type: string
+          minLength: 1
+          maxLength: 5000
+          description: Markdown.
+        parentId:
+          type:
+          - string
+          - "null"
+          description: The comment on the same proposal that this one replies to.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+    CommentRevision:
+      type: object
+      required:
+      - revision
+      - body
+      - writtenAt
+      properties:
+        revision:
+          type: integer
+          format: int32
+          description: "Counts the texts of the comment, from 1."
+        body:
+          type:
+          - string
+          - "null"
+          description: Markdown. Null if its author removed it.
+        writtenAt:
+          $ref: "#/components/schemas/Instant"
+    DefaultOptionRule:
+      type: object
+      description: The option that stands for none of the others.
+      properties:
+        option:
+          type: integer
+          format: int32
+          description: "The number of the option. Without it, the last option is meant."
+          minimum: 1
+        quorum:
+          $ref: "#/components/schemas/OptionQuorumRule"
+        majorities:
+          type: array
+          items:
+            $ref: "#/components/schemas/OptionMajorityRule"
+    DelegationCap:
+      type: object
+      description: "The most weight that one delegate may receive: an amount, or a\
+        \ share of all weight."
+      properties:
+        amount:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    DelegationRule:
+      type: object
+      required:
+      - depth
+      description: "How many delegates in a row weight may pass through, and how much\
+        \ one delegate may receive."
+      properties:
+        depth:
+          type: string
+          pattern: "^[0-8]$"
+        cap:
+          $ref: "#/components/schemas/DelegationCap"
+    Discussion:
+      type: object
+      required:
+      - proposalId
+      - open
+      - closedAt
+      - closedBy
+      - reason
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        open:
+          type: boolean
+        closedAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        closedBy:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        reason:
+          type:
+          - string
+          - "null"
+    DraftPatch:
+      type: object
+      properties:
+        title:
+          type: string
+          minLength: 10
+          maxLength: 200
+        body:
+          type: string
+          minLength: 50
+          maxLength: 50000
+        system:
+          type: string
+          enum:
+          - basic
+          - optimistic
+          - single-choice
+          - approval
+          - weighted
+          - quadratic
+          - score
+          - borda
+          - ranked-choice
+          - stv
+          - copeland
+          - schulze
+          - budget
+        choices:
+          type:
+          - array
+          - "null"
+          maxItems: 500
+          minItems: 2
+          uniqueItems: true
+          items:
+            type: string
+        rules:
+          $ref: "#/components/schemas/Rules"
+        startsAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        labels:
+          type:
+          - array
+          - "null"
+          maxItems: 10
+          uniqueItems: true
+          items:
+            type: string
+        actions:
+          type:
+          - array
+          - "null"
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Action"
+        timelock:
+          $ref: "#/components/schemas/TimelockWish"
+    DraftRequest:
+      type: object
+      required:
+      - spaceId
+      - title
+      - body
+      - system
+      - endsAt
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        title:
+          type: string
+          minLength: 10
+          maxLength: 200
+        body:
+          type: string
+          minLength: 50
+          maxLength: 50000
+          description: Markdown.
+        system:
+          type: string
+          enum:
+          - basic
+          - optimistic
+          - single-choice
+          - approval
+          - weighted
+          - quadratic
+          - score
+          - borda
+          - ranked-choice
+          - stv
+          - copeland
+          - schulze
+          - budget
+        choices:
+          type: array
+          maxItems: 500
+          minItems: 2
+          uniqueItems: true
+          items:
+            type: string
+          description: "1 to 200 characters each. A basic vote always has For, Against\
+            \ and Abstain, and does not need to send them."
+        rules:
+          $ref: "#/components/schemas/Rules"
+          description: "Only what differs from the defaults of the voting system,\
+            \ or a preset and what differs from it. docs/formats/vote-file.md describes\
+            \ all rules."
+        startsAt:
+          type:
+          - string
+          - "null"
+          description: "Null or missing: the vote starts when the proposal is published."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        labels:
+          type: array
+          maxItems: 10
+          uniqueItems: true
+          items:
+            type: string
+          description: 1 to 40 characters each. They are stored in lower case.
+        actions:
+          type:
+          - array
+          - "null"
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/Action"
+          description: "The actions that are carried out, in this order, after the\
+            \ proposal has succeeded and its timelock has passed."
+        timelock:
+          $ref: "#/components/schemas/TimelockWish"
+    EndingRule:
+      type: object
+      description: The rules that may move the end of a vote.
+      properties:
+        extensionSeconds:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: How long the vote continues at least after the first ballot
+            that reaches the quorum.
+        superQuorum:
+          $ref: "#/components/schemas/SupportRule"
+          type: object
+          description: The weight in favour that ends the vote at once as passed.
+        early:
+          type: boolean
+          description: Whether the vote ends as soon as no further ballot can change
+            its outcome.
+    ExecutedAction:
+      type: object
+      required:
+      - position
+      - action
+      - status
+      - executionId
+      - doneAt
+      - doneBy
+      - note
+      - attempts
+      properties:
+        position:
+          type: integer
+          format: int32
+          description: "The position of the action, from 1."
+        action:
+          $ref: "#/components/schemas/Action"
+        status:
+          $ref: "#/components/schemas/ActionStatus"
+        executionId:
+          type:
+          - string
+          - "null"
+          description: The same for every attempt. Webhooks send it as their delivery
+            id. Null until the proposal has succeeded.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        doneAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        doneBy:
+          type:
+          - string
+          - "null"
+          description: The admin who marked a manual action as done.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        note:
+          type:
+          - string
+          - "null"
+        attempts:
+          type: array
+          items:
+            $ref: "#/components/schemas/Attempt"
+    Execution:
+      type: object
+      required:
+      - proposalId
+      - state
+      - actions
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        state:
+          $ref: "#/components/schemas/ProposalState"
+        actions:
+          type: array
+          items:
+            $ref: "#/components/schemas/ExecutedAction"
+    Instant:
+      type: string
+      format: date-time
+      examples:
+      - 2022-03-10T16:15:50Z
+    Method:
+      type: object
+      description: "The options of the voting system. Each system has its own, and\
+        \ some have none."
+      properties:
+        none:
+          type: boolean
+          description: "approval: whether a ballot may approve of no option."
+        normalised:
+          type: boolean
+          description: "quadratic, copeland: whether scores are scaled so that their\
+            \ sum is the weight of all ballots."
+        most:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "score: the most points that a ballot can give to one option."
+        partial:
+          type: boolean
+          description: "Ranked ballots: whether they may leave options out."
+        equal:
+          type: boolean
+          description: "borda, copeland, schulze: whether options may share a rank."
+        unranked:
+          type: string
+          enum:
+          - EQUAL_LAST
+          - NOT_COMPARED
+          description: "borda, copeland, schulze: how options are ranked that a ballot\
+            \ leaves out."
+        skippedRanks:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "ranked-choice, stv: how many ranks in a row may be skipped\
+            \ before a ballot is exhausted."
+        overvote:
+          type: string
+          enum:
+          - INVALID
+          - EXHAUST
+          - SKIP
+          description: "ranked-choice, stv: what happens with a ballot that gives\
+            \ two options the same rank."
+        duplicate:
+          type: string
+          enum:
+          - INVALID
+          - EXHAUST
+          - SKIP
+          description: "ranked-choice, stv: what happens with a ballot that ranks\
+            \ an option twice."
+        elimination:
+          type: string
+          enum:
+          - SINGLE
+          - BATCH
+          description: "ranked-choice: BATCH eliminates all options at once that cannot\
+            \ catch up."
+        stop:
+          type: string
+          enum:
+          - MAJORITY
+          - TWO_LEFT
+          description: "ranked-choice: when the count stops."
+        tieBreak:
+          type: string
+          enum:
+          - EARLIER_ROUNDS
+          - LISTED
+          - REVERSED
+          - SEEDED
+          description: "ranked-choice, stv, budget: which of several tied options\
+            \ is eliminated first, or is the first to get its cost."
+        seed:
+          type: string
+          minLength: 1
+          maxLength: 200
+          description: The seed of the random order for SEEDED.
+        leaveFirst:
+          type: array
+          items:
+            type: integer
+            format: int32
+          description: "ranked-choice: the numbers of the options that are eliminated\
+            \ first."
+        seats:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "stv: how many options win."
+        quota:
+          type: string
+          enum:
+          - DROOP
+          - HAGENBACH_BISCHOFF
+          - HARE
+          description: "stv: how the weight is computed that wins a seat."
+        averageSupport:
+          type: boolean
+          description: "copeland: whether average support decides between options\
+            \ with equal victories."
+        strength:
+          type: string
+          enum:
+          - WINNING_VOTES
+          - MARGINS
+          - RATIO
+          description: "schulze: how the strength of a victory over another option\
+            \ is measured."
+        budget:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "budget: the amount that can be spent."
+        costs:
+          type: array
+          items:
+            type: string
+          description: "budget: the cost of each option, in the order of the choices."
+        mostApprovals:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "budget: how many options a ballot may approve of; 0 for any\
+            \ number."
+        misfit:
+          type: string
+          enum:
+          - SKIP
+          - STOP
+          description: "budget: what happens when the next option costs more than\
+            \ is left."
+    ModerationAction:
+      type: string
+      enum:
+      - COMMENT_HIDDEN
+      - COMMENT_SHOWN
+      - COMMENT_TAKEN_DOWN
+      - REPORTS_DISMISSED
+      - DISCUSSION_CLOSED
+      - DISCUSSION_OPENED
+      - MEMBER_MUTED
+      - MEMBER_UNMUTED
+      - FILE_REMOVED
+    ModerationEntry:
+      type: object
+      required:
+      - id
+      - spaceId
+      - action
+      - moderatorId
+      - proposalId
+      - commentId
+      - userId
+      - reason
+      - mutedUntil
+      - fileKey
+      - actedAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        action:
+          $ref: "#/components/schemas/ModerationAction"
+        moderatorId:
+          $ref: "#/components/schemas/UUID"
+        proposalId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        commentId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        userId:
+          type:
+          - string
+          - "null"
+          description: "Whom it concerns: the author of the comment, or the member"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        reason:
+          type:
+          - string
+          - "null"
+        mutedUntil:
+          type:
+          - string
+          - "null"
+          description: When a member may comment again
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        fileKey:
+          type:
+          - string
+          - "null"
+          description: The key of the file that was removed. Texts may still refer
+            to it
+        actedAt:
+          $ref: "#/components/schemas/Instant"
+    ModerationEntryPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ModerationEntry"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    MuteRequest:
+      type: object
+      required:
+      - until
+      - reason
+      properties:
+        until:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: "When the member may comment again, at most 366 days from now."
+        reason:
+          type: string
+          minLength: 1
+          maxLength: 5000
+          description: Public.
+    MutedMember:
+      type: object
+      required:
+      - spaceId
+      - userId
+      - mutedUntil
+      - mutedAt
+      - mutedBy
+      - reason
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        userId:
+          $ref: "#/components/schemas/UUID"
+        mutedUntil:
+          $ref: "#/components/schemas/Instant"
+        mutedAt:
+          $ref: "#/components/schemas/Instant"
+        mutedBy:
+          $ref: "#/components/schemas/UUID"
+        reason:
+          type: string
+    MutedMemberPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/MutedMember"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    NoteRequest:
+      type: object
+      required:
+      - note
+      properties:
+        note:
+          type: string
+          minLength: 1
+          maxLength: 5000
+          description: Public.
+    OptionMajorityRule:
+      type: object
+      required:
+      - option
+      - numerator
+      - denominator
+      description: The majority that one option needs over the default one.
+      properties:
+        option:
+          type: integer
+          format: int32
+          minimum: 1
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    OptionQuorumRule:
+      type: object
+      description: "The weight that must prefer an option to the default one: an amount,\
+        \ or a multiple of a root."
+      properties:
+        amount:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        roots:
+          $ref: "#/components/schemas/RootsRule"
+    Proposal:
+      type: object
+      required:
+      - id
+      - spaceId
+      - number
+      - authorId
+      - kind
+      - title
+      - body
+      - system
+      - choices
+      - labels
+      - rules
+      - rulesHash
+      - state
+      - outcome
+      - actions
+      - actionsHash
+      - timelock
+      - signing
+      - startsAt
+      - endsAt
+      - scheduledEndsAt
+      - electorateReadyAt
+      - createdAt
+      - updatedAt
+      - publishedAt
+      - startedAt
+      - cancellation
+      - concludedAt
+      - executedAt
+      - veto
+      - runoffOf
+      - runoffProposalId
+      - revision
+      - version
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        number:
+          type: integer
+          format: int64
+          description: "Counts the proposals of the space, from 1."
+        authorId:
+          $ref: "#/components/schemas/UUID"
+        kind:
+          type: string
+          examples:
+          - STANDARD
+        title:
+          type: string
+        body:
+          type: string
+          description: Markdown.
+        system:
+          type: string
+          examples:
+          - single-choice
+        choices:
+          type: array
+          items:
+            type: string
+        labels:
+          type: array
+          items:
+            type: string
+        rules:
+          description: "In a draft, the rules that the author chose (null: the defaults).\
+            \ Afterwards, the complete frozen rules."
+          anyOf:
+          - $ref: "#/components/schemas/Rules"
+          - type: "null"
+        rulesHash:
+          type:
+          - string
+          - "null"
+          description: SHA-256 of the canonical rules. Null in a draft.
+        state:
+          $ref: "#/components/schemas/ProposalState"
+        outcome:
+          type:
+          - string
+          - "null"
+          description: How the vote ended. Null until the result is certified.
+          anyOf:
+          - $ref: "#/components/schemas/ProposalOutcome"
+          - type: "null"
+        actions:
+          type: array
+          items:
+            $ref: "#/components/schemas/Action"
+          description: "The actions that are carried out if the proposal succeeds,\
+            \ in this order."
+        actionsHash:
+          type:
+          - string
+          - "null"
+          description: SHA-256 of the canonical actions. Null in a draft and without
+            actions.
+        timelock:
+          type:
+          - object
+          - "null"
+          description: How long the actions wait. Null without actions.
+          anyOf:
+          - $ref: "#/components/schemas/Timelock"
+          - type: "null"
+        signing:
+          type:
+          - object
+          - "null"
+          description: The signatures that are needed before the vote. Null if none
+            are needed.
+          anyOf:
+          - $ref: "#/components/schemas/Signing"
+          - type: "null"
+        startsAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        scheduledEndsAt:
+          type:
+          - string
+          - "null"
+          description: "The end that was published, if the vote has moved its end\
+            \ since then."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        electorateReadyAt:
+          type:
+          - string
+          - "null"
+          description: When the electorate was frozen. Voting starts after that.
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        updatedAt:
+          $ref: "#/components/schemas/Instant"
+        publishedAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        startedAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        cancellation:
+          anyOf:
+          - $ref: "#/components/schemas/Cancellation"
+          - type: "null"
+        concludedAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        executedAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        veto:
+          type:
+          - object
+          - "null"
+          description: "Who vetoed its actions, and why."
+          anyOf:
+          - $ref: "#/components/schemas/Cancellation"
+          - type: "null"
+        runoffOf:
+          type:
+          - string
+          - "null"
+          description: The tied proposal that this one is the runoff of.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        runoffProposalId:
+          type:
+          - string
+          - "null"
+          description: The runoff that followed the tie of this proposal.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        revision:
+          type: integer
+          format: int32
+          description: "Counts the wordings, from 1."
+        version:
+          type: integer
+          format: int64
+          description: "Counts the changes, from 0."
+    ProposalOutcome:
+      type: string
+      enum:
+      - SUCCEEDED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - VETOED
+      - SURVEY_DONE
+      - HELD
+    ProposalPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProposalSummary"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    ProposalState:
+      type: string
+      enum:
+      - DRAFT
+      - SIGNING
+      - PENDING
+      - ACTIVE
+      - TALLYING
+      - HELD
+      - COMPLETED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - SURVEY_DONE
+      - VETOED
+      - CHALLENGE
+      - QUEUED
+      - EXECUTED
+      - EXECUTED_WITH_ERRORS
+      - EXPIRED
+      - CANCELED
+    ProposalSummary:
+      type: object
+      required:
+      - id
+      - spaceId
+      - number
+      - authorId
+      - title
+      - system
+      - labels
+      - state
+      - startsAt
+      - endsAt
+      - createdAt
+      - publishedAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        number:
+          type: integer
+          format: int64
+        authorId:
+          $ref: "#/components/schemas/UUID"
+        title:
+          type: string
+        system:
+          type: string
+        labels:
+          type: array
+          items:
+            type: string
+        state:
+          $ref: "#/components/schemas/ProposalState"
+        startsAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        publishedAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    ProposalVersion:
+      type: object
+      required:
+      - revision
+      - editedBy
+      - editedAt
+      - published
+      - content
+      properties:
+        revision:
+          type: integer
+          format: int32
+        editedBy:
+          $ref: "#/components/schemas/UUID"
+        editedAt:
+          $ref: "#/components/schemas/Instant"
+        published:
+          type: boolean
+          description: Whether this is the wording that was published.
+        content:
+          $ref: "#/components/schemas/ProposalWording"
+          description: The content of this version.
+    ProposalVersionPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProposalVersion"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    ProposalWording:
+      type: object
+      required:
+      - title
+      - body
+      - system
+      - choices
+      - rules
+      - startsAt
+      - endsAt
+      - labels
+      properties:
+        title:
+          type: string
+        body:
+          type: string
+          description: Markdown.
+        system:
+          type: string
+          examples:
+          - single-choice
+        choices:
+          type: array
+          items:
+            type: string
+        rules:
+          anyOf:
+          - $ref: "#/components/schemas/Rules"
+          - type: "null"
+        startsAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        labels:
+          type: array
+          items:
+            type: string
+        actions:
+          type: array
+          items:
+            $ref: "#/components/schemas/Action"
+        timelock:
+          $ref: "#/components/schemas/TimelockWish"
+    QuorumRule:
+      type: object
+      required:
+      - base
+      - comparison
+      description: "The participation that a vote needs: an amount of weight, or a\
+        \ share of all weight."
+      properties:
+        base:
+          type: string
+          enum:
+          - CAST
+          - FOR_ABSTAIN
+          - FOR
+          - AGAINST
+          - TURNOUT
+        comparison:
+          type: string
+          enum:
+          - GT
+          - GE
+        amount:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    ReasonRequest:
+      type: object
+      required:
+      - reason
+      properties:
+        reason:
+          type: string
+          minLength: 1
+          maxLength: 5000
+    RootsRule:
+      type: object
+      required:
+      - numerator
+      - denominator
+      description: A multiple of the square root of all eligible weight.
+      properties:
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    Rules:
+      type:
+      - object
+      - "null"
+      description: How a vote is counted and decided. Authors and spaces write only
+        what differs from the defaults. The frozen rules are complete. docs/formats/vote-file.md
+        describes every field.
+      properties:
+        system:
+          type: string
+          enum:
+          - basic
+          - optimistic
+          - single-choice
+          - approval
+          - weighted
+          - quadratic
+          - score
+          - borda
+          - ranked-choice
+          - stv
+          - copeland
+          - schulze
+          - budget
+          description: The voting system of the proposal.
+        preset:
+          type: string
+          enum:
+          - snapshot-basic
+          - openzeppelin-governor
+          - compound-bravo
+          - aragon-majority
+          - dao-dao-single
+          - realms
+          - cosmos-gov
+          - debian
+          description: The preset that the other values come from. Frozen rules contain
+            the values themselves.
+        method:
+          $ref: "#/components/schemas/Method"
+        quorum:
+          $ref: "#/components/schemas/QuorumRule"
+        approval:
+          $ref: "#/components/schemas/ApprovalRule"
+        minimumApproval:
+          $ref: "#/components/schemas/SupportRule"
+        changeOfVote:
+          type: string
+          enum:
+          - NONE
+          - UNTIL_CLOSE
+          - UNTIL_LAST
+        visibility:
+          type: string
+          enum:
+          - PUBLIC_LIVE
+          - HIDDEN_UNTIL_CLOSE
+        ties:
+          type: string
+          enum:
+          - DEFEAT
+          - STATUS_QUO
+          - RUNOFF
+          - SEEDED_DRAW
+        tieSeed:
+          type: string
+          minLength: 1
+          maxLength: 200
+          description: The seed of the random draw for SEEDED_DRAW.
+        finalMinutes:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "UNTIL_LAST: the number of minutes before the end in which\
+            \ ballots can no longer be changed."
+        veto:
+          $ref: "#/components/schemas/VetoRule"
+        defaultOption:
+          $ref: "#/components/schemas/DefaultOptionRule"
+        ending:
+          $ref: "#/components/schemas/EndingRule"
+        delegation:
+          $ref: "#/components/schemas/DelegationRule"
+        survey:
+          type: boolean
+          description: "Whether the vote is a survey, which decides nothing."
+        edition:
+          type: string
+          enum:
+          - "1"
+          - "2"
+          description: Which edition of the rules for ties applies. Complete rules
+            without it use the first edition.
+    Signature:
+      type: object
+      required:
+      - userId
+      - signedAt
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        signedAt:
+          $ref: "#/components/schemas/Instant"
+    Signing:
+      type: object
+      required:
+      - required
+      - role
+      - signed
+      properties:
+        required:
+          type: integer
+          format: int32
+          description: How many other members must sign.
+        role:
+          $ref: "#/components/schemas/SpaceRole"
+          type: string
+          description: The lowest role that may sign.
+        signed:
+          type: integer
+          format: int32
+          description: How many have signed.
+    SpaceRole:
+      type: string
+      enum:
+      - MEMBER
+      - AUTHOR
+      - GUARDIAN
+      - MODERATOR
+      - ADMIN
+      - OWNER
+    SupportRule:
+      type: object
+      required:
+      - comparison
+      description: "The weight in favour that a vote needs, no matter how much is\
+        \ against: an amount, or a share of all weight."
+      properties:
+        comparison:
+          type: string
+          enum:
+          - GT
+          - GE
+        amount:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    Timelock:
+      type: object
+      required:
+      - delaySeconds
+      - predecessorId
+      - challengeEndsAt
+      - eta
+      - expiresAt
+      properties:
+        delaySeconds:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: How long the actions wait after the challenge period. In a
+            draft this is what the author asked for.
+        predecessorId:
+          type:
+          - string
+          - "null"
+          description: The proposal whose actions must be done before.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        challengeEndsAt:
+          type:
+          - string
+          - "null"
+          description: The end of the challenge period. Until then the proposal is
+            in CHALLENGE.
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        eta:
+          type:
+          - string
+          - "null"
+          description: When the first action may be carried out.
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        expiresAt:
+          type:
+          - string
+          - "null"
+          description: After this time no action is carried out.
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    TimelockWish:
+      type:
+      - object
+      - "null"
+      properties:
+        delaySeconds:
+          type: integer
+          format: int64
+          description: How long the actions wait after the challenge period. The space's
+            minimum applies if it is longer.
+          maximum: 31536000
+          minimum: 0
+        predecessorId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: A published proposal of the same space whose actions must be
+            done before.
+    UUID:
+      type: string
+      format: uuid
+      pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    VetoRule:
+      type: object
+      required:
+      - base
+      - comparison
+      - numerator
+      - denominator
+      description: "The share of vetoes that defeats a basic vote. The vote then has\
+        \ a fourth choice, Veto."
+      properties:
+        base:
+          type: string
+          enum:
+          - CAST
+          - ELIGIBLE
+        comparison:
+          type: string
+          enum:
+          - GT
+          - GE
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    WebhookKey:
+      type: object
+      required:
+      - spaceId
+      - key
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        key:
+          type: string
+          description: "The key of the HMAC-SHA256. Use the bytes of this text as\
+            \ they are, without decoding."
+    Problem:
+      type: object
+      required:
+      - type
+      - title
+      - status
+      - detail
+      - code
+      additionalProperties: true
+      description: An error (RFC 9457); some have more fields
+      properties:
+        type:
+          type: string
+          description: "urn:rechain-dao:problem: and the code"
+        title:
+          type: string
+          description: The same for every occurrence
+        status:
+          type: integer
+          description: The HTTP status
+        detail:
+          type: string
+          description: "What is wrong with this request, for people"
+        code:
+          type: string
+          enum:
+          - action-not-open
+          - action-unfit
+          - bad-gateway
+          - default-rules-unfit
+          - discussion-closed
+          - execution-under-way
+          - forbidden
+          - gateway-timeout
+          - headers-too-large
+          - idempotency-key-reused
+          - internal-error
+          - malformed-request
+          - membership-unknown
+          - method-not-allowed
+          - muted
+          - not-acceptable
+          - not-found
+          - own-proposal
+          - payload-too-large
+          - precondition-failed
+          - precondition-required
+          - predecessor-unknown
+          - proposal-threshold
+          - request-timeout
+          - schedule-passed
+          - space-closed
+          - space-limit-reached
+          - state-conflict
+          - text-unfit
+          - too-many-proposals
+          - too-many-requests
+          - unauthenticated
+          - unavailable
+          - unsupported-media-type
+          - uri-too-long
+          description: "The stable code of the error, for programs"
+        traceId:
+          type: string
+          description: Finds the request in the logs
+        errors:
+          type: array
+          items:
+            type: object
+            required:
+            - field
+            - rule
+            - message
+            description: A rule that the request breaks
+            properties:
+              field:
+                type: string
+                description: "Where: a field, a parameter, a header, a line"
+              rule:
+                type: string
+                description: The stable name of the rule
+              message:
+                type: string
+                description: "What is wrong, for people"
+          description: The rules that the request breaks
+  securitySchemes:
+    accessToken:
+      description: The access token of a sign-in
+      type: http
+      scheme: bearer
+      bearerFormat: JWT
+tags:
+- name: comments
+- name: proposals
+paths:
+  /api/v1/proposals:
+    post:
+      summary: Creates a draft that only its author can see
+      operationId: createDraft
+      tags:
+      - proposals
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DraftRequest"
+        required: true
+      responses:
+        "201":
+          description: The draft
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Proposal"
+        "400":
+          description: "malformed-request: errors lists every broken rule"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a member, or not in a role that may propose"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: space-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: Lists and searches proposals
+      description: "Without spaceId, it lists the proposals of public spaces. Authors\
+        \ list their drafts with authorId=me or state=DRAFT. Later pages keep the\
+        \ order of the first one, even if the end of a vote moves."
+      operationId: listProposals
+      tags:
+      - proposals
+      parameters:
+      - description: "A user's id, or me."
+        name: authorId
+        in: query
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: label
+        in: query
+        schema:
+          type: string
+      - schema:
+          type: integer
+          default: 20
+          maximum: 100
+          minimum: 1
+        name: limit
+        in: query
+      - description: "Finds proposals with all these words in title or body. The beginning\
+          \ of a word is enough. In Chinese, Japanese, Korean and Thai, any part of\
+          \ a sentence is enough."
+        name: q
+        in: query
+        schema:
+          type: string
+      - schema:
+          enum:
+          - newest
+          - oldest
+          - endsAt
+          - -endsAt
+          default: newest
+        name: sort
+        in: query
+      - schema:
+          type: string
+          format: uuid
+        name: spaceId
+        in: query
+      - schema:
+          $ref: "#/components/schemas/ProposalState"
+        name: state
+        in: query
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProposalPage"
+        "304":
+          description: The page with that ETag is still current
+        "400":
+          description: "malformed-request: a query parameter is invalid"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: "unauthenticated: sign in to list your own drafts"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/calendar:
+    get:
+      summary: The votes of a space as a calendar to subscribe to
+      description: "An iCalendar feed (RFC 5545) with coming votes and those of the\
+        \ last 90 days, at most 1,000. Calendar apps can read the feed of a private\
+        \ space only at a secret address."
+      operationId: calendar
+      tags:
+      - proposals
+      parameters:
+      - name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The calendar
+          content:
+            text/calendar:
+              schema:
+                type: string
+        "304":
+          description: The calendar with that ETag is still current
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/calendar/address:
+    post:
+      summary: Makes a secret address of the calendar for me
+      description: "For members. The address replaces my earlier one for this space,\
+        \ and is shown only now."
+      operationId: renewCalendarAddress
+      tags:
+      - proposals
+      parameters:
+      - name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The new address
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CalendarAddress"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a member of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/calendar/{key}:
+    get:
+      summary: The same calendar at the secret address of a member
+      description: It works until the member renews the address or leaves the space.
+      operationId: secretCalendar
+      tags:
+      - proposals
+      parameters:
+      - name: key
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The calendar
+          content:
+            text/calendar:
+              schema:
+                type: string
+        "304":
+          description: The calendar with that ETag is still current
+        "404":
+          description: "not-found: the address does not work any more"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/moderation-log:
+    get:
+      summary: "Lists what moderators of a space did, newest first"
+      description: For everyone who sees the space.
+      operationId: moderationLog
+      tags:
+      - comments
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: string
+      - name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ModerationEntryPage"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/muted-members:
+    get:
+      summary: Lists the members of a space who may not comment now
+      description: For moderators.
+      operationId: mutedMembers
+      tags:
+      - comments
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: string
+      - name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MutedMemberPage"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/muted-members/{userId}:
+    delete:
+      summary: Lets a muted member comment again
+      description: For moderators.
+      operationId: unmuteMember
+      tags:
+      - comments
+      parameters:
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: The member may comment
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    put:
+      summary: "Mutes a member for a time, with a public reason"
+      description: "For moderators, and only for members with a lower role. A muted\
+        \ member can still read, report and vote."
+      operationId: muteMember
+      tags:
+      - comments
+      parameters:
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MuteRequest"
+        required: true
+      responses:
+        "200":
+          description: The muted member
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MutedMember"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space, or the member has\
+            \ no lower role"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space or member"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/reports:
+    get:
+      summary: "Lists the reported comments of a space, the oldest report first"
+      description: "For moderators. A report is settled, and leaves the list, when\
+        \ the comment is hidden or its reports are dismissed."
+      operationId: commentReports
+      tags:
+      - comments
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: string
+      - name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CommentReportPage"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/webhook-key:
+    get:
+      summary: Shows the key that the webhooks of a space are signed with
+      description: "For admins and owners of the space. Dao-Signature is v1= and the\
+        \ HMAC-SHA256, in hex, over Dao-Delivery, a dot, Dao-Timestamp, a dot and\
+        \ the body."
+      operationId: webhookKey
+      tags:
+      - proposals
+      parameters:
+      - name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The key
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WebhookKey"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space, or webhooks are turned off"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}:
+    patch:
+      summary: Edits a draft with a JSON merge patch
+      description: "Fields in the patch replace the old ones, null removes one, and\
+        \ the rest stays. Every wording is kept as a version."
+      operationId: editDraft
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DraftPatch"
+          application/merge-patch+json:
+            schema:
+              $ref: "#/components/schemas/DraftPatch"
+        required: true
+      responses:
+        "200":
+          description: The draft as it is now
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Proposal"
+        "400":
+          description: "malformed-request: errors lists every broken rule"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not its author"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: it is published"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: it has changed since it was read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "428":
+          description: "precondition-required: If-Match is missing"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-required:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-required
+                    title: The request must say which version it changes
+                    status: 428
+                    detail: Explains what is wrong with this request.
+                    code: precondition-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    delete:
+      summary: Deletes a draft with all its versions
+      operationId: discardDraft
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "204":
+          description: The draft was deleted
+        "403":
+          description: "forbidden: not its author"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: it is published; cancel it instead"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: it has changed since it was read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: Shows a proposal
+      operationId: getProposal
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The proposal. An edit sends its ETag as If-Match
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Proposal"
+        "304":
+          description: The proposal with that ETag is still current
+        "404":
+          description: "not-found: there is no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/actions/{position}/done:
+    post:
+      summary: Marks a manual action as done
+      description: "For admins and owners, when the actions before it are done."
+      operationId: noteActionDone
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: position
+        in: path
+        required: true
+        schema:
+          type: integer
+          format: int32
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NoteRequest"
+        required: true
+      responses:
+        "202":
+          description: "The action is marked as done, and the next ones are carried\
+            \ out"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Execution"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: state-conflict; execution-under-way; action-not-open
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                execution-under-way:
+                  value:
+                    type: urn:rechain-dao:problem:execution-under-way
+                    title: An action of the proposal is being carried out
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: execution-under-way
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                action-not-open:
+                  value:
+                    type: urn:rechain-dao:problem:action-not-open
+                    title: The action cannot be marked as done
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: action-not-open
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/cancel:
+    post:
+      summary: Cancels a published proposal
+      description: "The author may do this until voting begins. Moderators, admins\
+        \ and owners may do it until the vote is decided, and guardians until the\
+        \ actions are carried out."
+      operationId: cancelProposal
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CancelRequest"
+        required: true
+      responses:
+        "200":
+          description: The canceled proposal
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Proposal"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict; execution-under-way: try again"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                execution-under-way:
+                  value:
+                    type: urn:rechain-dao:problem:execution-under-way
+                    title: An action of the proposal is being carried out
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: execution-under-way
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/comments:
+    get:
+      summary: "Lists the comments, oldest first. Those that were taken down have\
+        \ no text"
+      operationId: listComments
+      tags:
+      - comments
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - schema:
+          type: integer
+          default: 20
+          maximum: 100
+          minimum: 1
+        name: limit
+        in: query
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CommentPage"
+        "304":
+          description: The page with that ETag is still current
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    post:
+      summary: Comments on a published proposal
+      operationId: addComment
+      tags:
+      - comments
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CommentRequest"
+        required: true
+      responses:
+        "201":
+          description: The comment
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Comment"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a member of the space; muted, with mutedUntil"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                muted:
+                  value:
+                    type: urn:rechain-dao:problem:muted
+                    title: You may not comment in this space for a time
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: muted
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: the proposal is a draft; discussion-closed;\
+            \ space-closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                discussion-closed:
+                  value:
+                    type: urn:rechain-dao:problem:discussion-closed
+                    title: The discussion of the proposal is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: discussion-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/comments/{commentId}:
+    delete:
+      summary: Takes a comment down
+      description: "For the author of the comment and for moderators. The comment\
+        \ stays in the list without its text. Moderators can still read a text that\
+        \ was hidden, reported, or taken down by a moderator."
+      operationId: takeDownComment
+      tags:
+      - comments
+      parameters:
+      - name: commentId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: The text of the comment was removed
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    put:
+      summary: Replaces the text of my comment
+      description: "Earlier texts stay readable. If-Match is the revision of the comment\
+        \ in quotes, such as \"1\", or *."
+      operationId: editComment
+      tags:
+      - comments
+      parameters:
+      - name: commentId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CommentEditRequest"
+        required: true
+      responses:
+        "200":
+          description: The comment with its new text
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Comment"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not its author, or not a member; muted, with mutedUntil"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                muted:
+                  value:
+                    type: urn:rechain-dao:problem:muted
+                    title: You may not comment in this space for a time
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: muted
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: it is hidden or taken down; discussion-closed;\
+            \ space-closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                discussion-closed:
+                  value:
+                    type: urn:rechain-dao:problem:discussion-closed
+                    title: The discussion of the proposal is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: discussion-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: it has changed since it was read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "428":
+          description: "precondition-required: If-Match is missing"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-required:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-required
+                    title: The request must say which version it changes
+                    status: 428
+                    detail: Explains what is wrong with this request.
+                    code: precondition-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/comments/{commentId}/dismiss-reports:
+    post:
+      summary: Settles the reports of a comment and leaves it as it is
+      description: For moderators.
+      operationId: dismissReports
+      tags:
+      - comments
+      parameters:
+      - name: commentId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+        required: true
+      responses:
+        "204":
+          description: The comment has no open reports
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/comments/{commentId}/hide:
+    post:
+      summary: "Hides a comment, with a public reason"
+      description: "For moderators. The comment stays in the list without its text,\
+        \ which its author and moderators can still read."
+      operationId: hideComment
+      tags:
+      - comments
+      parameters:
+      - name: commentId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+        required: true
+      responses:
+        "204":
+          description: The comment is hidden
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/comments/{commentId}/report:
+    post:
+      summary: Reports a comment to the moderators of the space
+      description: "For members, once for each comment. Moderators see who reported\
+        \ it."
+      operationId: reportComment
+      tags:
+      - comments
+      parameters:
+      - name: commentId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+        required: true
+      responses:
+        "204":
+          description: The moderators can see the report
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a member of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/comments/{commentId}/revisions:
+    get:
+      summary: "All texts that a comment has had, the first one first"
+      description: "For everyone who sees the comment. If it is hidden, for its author\
+        \ and moderators; if it was taken down, for moderators."
+      operationId: commentRevisions
+      tags:
+      - comments
+      parameters:
+      - name: commentId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The texts
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CommentHistory"
+        "403":
+          description: "forbidden: only moderators can read it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/comments/{commentId}/show:
+    post:
+      summary: Shows a hidden comment again
+      description: For moderators.
+      operationId: showComment
+      tags:
+      - comments
+      parameters:
+      - name: commentId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+        required: true
+      responses:
+        "204":
+          description: The comment is shown
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/discussion:
+    get:
+      summary: "Whether members can comment on the proposal, and if not, why"
+      operationId: discussion
+      tags:
+      - comments
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The discussion
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Discussion"
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/discussion/close:
+    post:
+      summary: "Closes the discussion, with a public reason"
+      description: "For moderators. Comments stay readable, but cannot be added or\
+        \ edited."
+      operationId: closeDiscussion
+      tags:
+      - comments
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+        required: true
+      responses:
+        "204":
+          description: The discussion is closed
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/discussion/open:
+    post:
+      summary: "Opens a closed discussion again, with a public reason"
+      description: For moderators.
+      operationId: openDiscussion
+      tags:
+      - comments
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+        required: true
+      responses:
+        "204":
+          description: The discussion is open
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: not a moderator of the space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/execute:
+    post:
+      summary: Retries all actions that are not done
+      description: "For admins and owners, from the eta until the proposal expires."
+      operationId: retryExecution
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "202":
+          description: The actions will be retried
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Execution"
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict, with eta if it is too early, or with predecessorId\
+            \ if the actions wait for that proposal; execution-under-way: an action\
+            \ is being carried out"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                execution-under-way:
+                  value:
+                    type: urn:rechain-dao:problem:execution-under-way
+                    title: An action of the proposal is being carried out
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: execution-under-way
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/execution:
+    get:
+      summary: Shows the actions of a proposal with every attempt
+      operationId: execution
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The actions and their attempts
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Execution"
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/publish:
+    post:
+      summary: Publishes a draft
+      description: "Freezes the wording, the rules, the actions and the settings of\
+        \ the space. The electorate is frozen at startsAt. If other members must sign\
+        \ first, the proposal is SIGNING until they have. If-Match is optional."
+      operationId: publishProposal
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The published proposal
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Proposal"
+        "403":
+          description: "forbidden: not the author, or not in a role that may publish\
+            \ (with actions: proposing.actionsRole); proposal-threshold: too little\
+            \ own weight"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                proposal-threshold:
+                  value:
+                    type: urn:rechain-dao:problem:proposal-threshold
+                    title: The author has too little voting weight to propose in this
+                      space
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: proposal-threshold
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: not a draft; schedule-passed: edit startsAt\
+            \ or endsAt; text-unfit: edit the texts in errors; predecessor-unknown;\
+            \ default-rules-unfit; too-many-proposals; action-unfit; space-closed;\
+            \ space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                schedule-passed:
+                  value:
+                    type: urn:rechain-dao:problem:schedule-passed
+                    title: The voting window of the proposal is no longer possible
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: schedule-passed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                text-unfit:
+                  value:
+                    type: urn:rechain-dao:problem:text-unfit
+                    title: A text of the draft breaks a rule and must be edited first
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: text-unfit
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                predecessor-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:predecessor-unknown
+                    title: The predecessor is not a published proposal of this space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: predecessor-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                default-rules-unfit:
+                  value:
+                    type: urn:rechain-dao:problem:default-rules-unfit
+                    title: The space's default rules do not work with the voting system
+                      of the proposal
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: default-rules-unfit
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                too-many-proposals:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-proposals
+                    title: The author has reached the space's limit of proposals
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: too-many-proposals
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                action-unfit:
+                  value:
+                    type: urn:rechain-dao:problem:action-unfit
+                    title: An action of the proposal cannot be carried out
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: action-unfit
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: the draft has changed since it was read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/rules:
+    get:
+      summary: Shows the rules as the exact bytes that are hashed
+      description: "Canonical JSON (RFC 8785). For a draft, these are the rules that\
+        \ publishing it now would freeze."
+      operationId: getRules
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The canonical rules
+          headers:
+            Rules-Hash:
+              description: "SHA-256 of the body, in hexadecimal"
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rules"
+        "304":
+          description: The rules with that ETag are still current
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/sign:
+    delete:
+      summary: "Removes the caller's signature, as long as more are needed"
+      operationId: unsignProposal
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The proposal
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Proposal"
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: state-conflict
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: "Lists who signed a proposal, the first signature first"
+      operationId: signatures
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The signatures
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Signature"
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    post:
+      summary: "Signs a proposal, which it may need before the vote"
+      description: "For members other than the author, in a role that the space accepts.\
+        \ Signing again changes nothing. The last signature that is needed publishes\
+        \ the proposal for the vote."
+      operationId: signProposal
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The proposal
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Proposal"
+        "403":
+          description: forbidden; own-proposal
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                own-proposal:
+                  value:
+                    type: urn:rechain-dao:problem:own-proposal
+                    title: Authors cannot sign their own proposals
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: own-proposal
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict; schedule-passed: too little time is left for\
+            \ the vote; space-closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                schedule-passed:
+                  value:
+                    type: urn:rechain-dao:problem:schedule-passed
+                    title: The voting window of the proposal is no longer possible
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: schedule-passed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/versions:
+    get:
+      summary: "Lists the wordings of a proposal, newest first"
+      description: The author sees all of them. Others see those that were public.
+      operationId: listVersions
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - schema:
+          type: integer
+          default: 20
+          maximum: 100
+          minimum: 1
+        name: limit
+        in: query
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProposalVersionPage"
+        "304":
+          description: The page with that ETag is still current
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/veto:
+    post:
+      summary: Vetoes the actions of a proposal that has succeeded
+      description: "Possible in CHALLENGE and QUEUED, for the roles in the space's\
+        \ settings (timelock.vetoRoles) when the proposal was published. By default\
+        \ these are guardians."
+      operationId: vetoProposal
+      tags:
+      - proposals
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CancelRequest"
+        required: true
+      responses:
+        "200":
+          description: The vetoed proposal
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Proposal"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict; execution-under-way: try again"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                execution-under-way:
+                  value:
+                    type: urn:rechain-dao:problem:execution-under-way
+                    title: An action of the proposal is being carried out
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: execution-under-way
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: membership-unknown
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+info:
+  title: "REChain DAO: proposals"
+  version: "1"
+  description: "Drafts and versions, lifecycle, lists and search, comments. A query\
+    \ parameter that a route does not know, and a filter without a value, are refused\
+    \ with 400."

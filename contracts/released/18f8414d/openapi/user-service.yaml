@@ -1,0 +1,12910 @@
+---
+openapi: 3.1.0
+components:
+  schemas:
+    Account:
+      type: object
+      required:
+      - id
+      - handle
+      - displayName
+      - email
+      - emailVerifiedAt
+      - locale
+      - timeZone
+      - avatar
+      - status
+      - createdAt
+      - updatedAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        handle:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        email:
+          type: string
+          examples:
+          - ada@example.org
+        emailVerifiedAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        locale:
+          type:
+          - string
+          - "null"
+          examples:
+          - en-GB
+        timeZone:
+          type:
+          - string
+          - "null"
+          examples:
+          - Europe/London
+        avatar:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          description: "The key of my picture, which is at /images/{key}"
+        status:
+          $ref: "#/components/schemas/AccountStatus"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        updatedAt:
+          $ref: "#/components/schemas/Instant"
+    AccountStatus:
+      type: string
+      enum:
+      - ACTIVE
+      - SUSPENDED
+      - DELETED
+    AddPasskeyRequest:
+      type: object
+      required:
+      - name
+      - credential
+      properties:
+        name:
+          type: string
+          minLength: 1
+          examples:
+          - My phone
+          maxLength: 100
+        credential:
+          $ref: "#/components/schemas/RegistrationResponseJSON"
+    AdmitRequest:
+      type: object
+      description: "For the usual role and weight, send {}."
+      properties:
+        role:
+          $ref: "#/components/schemas/Role"
+          type: string
+          examples:
+          - MEMBER
+          default: MEMBER
+        weight:
+          type: string
+          examples:
+          - "1"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "By default 1, or 0 for a person who had 0 before or was removed"
+    AskRequest:
+      type: object
+      description: "Without a message, send {}."
+      properties:
+        message:
+          type: string
+          examples:
+          - I live on the third floor.
+          maxLength: 1000
+          description: A few words for those who decide
+    AuditEntry:
+      type: object
+      required:
+      - id
+      - kind
+      - actorId
+      - userId
+      - spaceId
+      - reason
+      - details
+      - recordedAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        kind:
+          $ref: "#/components/schemas/AuditKind"
+        actorId:
+          description: "Who did it: an operator, or for ROLE_CHANGED a person or proposal\
+            \ of the space. null for an internal request"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        userId:
+          description: The account that it is about
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        spaceId:
+          description: The space that it is about
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        reason:
+          type:
+          - string
+          - "null"
+          examples:
+          - Sells watches.
+        details:
+          type: object
+          additionalProperties:
+            type: string
+          description: "What was changed, such as the role before and after"
+        recordedAt:
+          $ref: "#/components/schemas/Instant"
+    AuditKind:
+      type: string
+      enum:
+      - OPERATOR_APPOINTED
+      - OPERATOR_DISMISSED
+      - ACCOUNT_SUSPENDED
+      - ACCOUNT_RESTORED
+      - SPACE_CLOSED
+      - SPACE_REOPENED
+      - LIMITS_CHANGED
+      - ROLE_CHANGED
+    AuthenticationResponseJSON:
+      type: object
+      required:
+      - id
+      - response
+      properties:
+        id:
+          type: string
+          description: Base64url
+        response:
+          $ref: "#/components/schemas/AuthenticatorAssertionResponseJSON"
+    AuthenticatorAssertionResponseJSON:
+      type: object
+      required:
+      - clientDataJSON
+      - authenticatorData
+      - signature
+      properties:
+        clientDataJSON:
+          type: string
+          description: Base64url
+        authenticatorData:
+          type: string
+          description: Base64url
+        signature:
+          type: string
+          description: Base64url
+        userHandle:
+          type: string
+          description: Base64url
+    AuthenticatorAttestationResponseJSON:
+      type: object
+      required:
+      - clientDataJSON
+      - attestationObject
+      properties:
+        clientDataJSON:
+          type: string
+          description: Base64url
+        attestationObject:
+          type: string
+          description: Base64url
+        transports:
+          type: array
+          maxItems: 8
+          items:
+            type: string
+            pattern: "[a-z0-9-]{1,24}"
+    Ban:
+      type: object
+      required:
+      - userId
+      - handle
+      - displayName
+      - avatar
+      - reason
+      - bannedBy
+      - bannedAt
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        handle:
+          type: string
+          examples:
+          - charles
+        displayName:
+          type: string
+          examples:
+          - Charles Babbage
+        avatar:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          description: "The key of their picture, which is at /images/{key}"
+        reason:
+          type: string
+          examples:
+          - "Insulted others, three times."
+        bannedBy:
+          $ref: "#/components/schemas/UUID"
+        bannedAt:
+          $ref: "#/components/schemas/Instant"
+    BanRequest:
+      type: object
+      required:
+      - userId
+      - reason
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        reason:
+          type: string
+          minLength: 1
+          examples:
+          - "Insulted others, three times."
+          maxLength: 500
+          description: Why. The person is told.
+    BegunSignIn:
+      type: object
+      required:
+      - url
+      properties:
+        url:
+          type: string
+          examples:
+          - https://login.example.org/authorize?response_type=code
+          description: Open it in the same browser
+    ChangeAddressRequest:
+      type: object
+      required:
+      - email
+      - currentPassword
+      properties:
+        email:
+          type: string
+          examples:
+          - babbage@example.org
+          maxLength: 254
+        currentPassword:
+          type: string
+          minLength: 1
+          examples:
+          - tea with the difference engine
+          maxLength: 256
+    ChangePasswordRequest:
+      type: object
+      required:
+      - currentPassword
+      - newPassword
+      properties:
+        currentPassword:
+          type: string
+          minLength: 1
+          examples:
+          - tea with the difference engine
+          maxLength: 256
+        newPassword:
+          type: string
+          minLength: 15
+          examples:
+          - notes upon the memoir by Menabrea
+          maxLength: 128
+    ConfirmPasswordRequest:
+      type: object
+      required:
+      - currentPassword
+      properties:
+        currentPassword:
+          type: string
+          minLength: 1
+          examples:
+          - tea with the difference engine
+          maxLength: 256
+    CreateSpaceRequest:
+      type: object
+      required:
+      - slug
+      - name
+      properties:
+        slug:
+          type: string
+          minLength: 3
+          examples:
+          - analytical-engines
+          maxLength: 48
+        name:
+          type: string
+          minLength: 1
+          examples:
+          - Friends of Analytical Engines
+          maxLength: 100
+        about:
+          type: string
+          examples:
+          - We decide what to weave next.
+          maxLength: 2000
+        visibility:
+          $ref: "#/components/schemas/Visibility"
+          type: string
+          examples:
+          - PUBLIC
+          default: PUBLIC
+        joining:
+          $ref: "#/components/schemas/Joining"
+          type: string
+          examples:
+          - REQUEST
+          description: "Who may join. By default the template decides, or everyone\
+            \ may."
+        template:
+          $ref: "#/components/schemas/SpaceTemplate"
+          type: string
+          examples:
+          - ASSOCIATION
+          description: "Chooses the first settings, as /api/v1/space-templates explains."
+        timeZone:
+          type: string
+          examples:
+          - Europe/Zurich
+          description: The time zone of the votes. Only used with a template; by default
+            it is that of my profile.
+    CreateTokenRequest:
+      type: object
+      required:
+      - name
+      - scope
+      - expiresInDays
+      - currentPassword
+      properties:
+        name:
+          type: string
+          minLength: 1
+          examples:
+          - Monthly report
+          maxLength: 100
+        scope:
+          $ref: "#/components/schemas/TokenScope"
+          type: string
+          description: "READ: what you can read. VOTE: also vote. MANAGE: also everything\
+            \ else, but not your password, address and tokens, and nothing as an operator\
+            \ of the platform"
+        expiresInDays:
+          type: integer
+          format: int32
+          examples:
+          - 90
+          maximum: 366
+          minimum: 1
+        currentPassword:
+          type: string
+          minLength: 1
+          examples:
+          - tea with the difference engine
+          maxLength: 256
+    Delegate:
+      type: object
+      required:
+      - userId
+      - delegators
+      - received
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        delegators:
+          type: integer
+          format: int64
+          description: How many members delegate to this one
+        received:
+          type: string
+          examples:
+          - "250"
+          description: "The weight that they delegate directly: without weight that\
+            \ is passed on, and before the limit of a proposal"
+    DelegateList:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Delegate"
+    DelegatedPower:
+      type: object
+      required:
+      - received
+      - retained
+      - givenTo
+      - receivedFrom
+      properties:
+        received:
+          type: string
+          examples:
+          - "40"
+          description: "From others, as long as they do not vote themselves"
+        retained:
+          type: string
+          examples:
+          - "10"
+          description: The part of the own weight that is not delegated
+        givenTo:
+          type: array
+          items:
+            $ref: "#/components/schemas/DelegatedPowerEdge"
+        receivedFrom:
+          type: array
+          items:
+            $ref: "#/components/schemas/DelegatedPowerEdge"
+          description: "The largest delegations, at most 500"
+        receivedZeroBecause:
+          $ref: "#/components/schemas/NothingReceived"
+          type: string
+          description: Why nothing is received
+    DelegatedPowerEdge:
+      type: object
+      required:
+      - userId
+      - scope
+      - basisPoints
+      - amount
+      - since
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "The delegate, or in receivedFrom the delegator"
+        scope:
+          $ref: "#/components/schemas/DelegationScope"
+        basisPoints:
+          type: integer
+          format: int32
+        amount:
+          type: string
+          examples:
+          - "40"
+        since:
+          $ref: "#/components/schemas/Instant"
+        expiresAt:
+          $ref: "#/components/schemas/Instant"
+        zeroBecause:
+          $ref: "#/components/schemas/NoAmount"
+          type: string
+          description: Why the amount is 0
+    DelegationPart:
+      type: object
+      required:
+      - delegateId
+      - basisPoints
+      - amount
+      properties:
+        delegateId:
+          $ref: "#/components/schemas/UUID"
+        basisPoints:
+          type: integer
+          format: int32
+          examples:
+          - 5000
+          description: Hundredths of a percent
+        amount:
+          type: string
+          examples:
+          - "125"
+          description: How much of my current weight this delegate gets if these delegations
+            count. Weights are whole numbers. Units that are left over by rounding
+            go to the largest remainders
+    DelegationScope:
+      type: object
+      required:
+      - kind
+      description: "The narrowest wins: PROPOSAL, TOPIC, SPACE."
+      properties:
+        kind:
+          $ref: "#/components/schemas/DelegationScopeKind"
+          type: string
+          examples:
+          - TOPIC
+        topic:
+          type: string
+          examples:
+          - treasury
+          description: A label of proposals; with TOPIC
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: With PROPOSAL
+    DelegationScopeKind:
+      type: string
+      enum:
+      - SPACE
+      - TOPIC
+      - PROPOSAL
+    DelegationSet:
+      type: object
+      required:
+      - scope
+      - delegates
+      - since
+      properties:
+        scope:
+          $ref: "#/components/schemas/DelegationScope"
+        delegates:
+          type: array
+          items:
+            $ref: "#/components/schemas/DelegationPart"
+        since:
+          $ref: "#/components/schemas/Instant"
+        expiresAt:
+          $ref: "#/components/schemas/Instant"
+    DelegationShare:
+      type: object
+      required:
+      - delegateId
+      - basisPoints
+      properties:
+        delegateId:
+          $ref: "#/components/schemas/UUID"
+        basisPoints:
+          type: integer
+          format: int32
+          examples:
+          - 5000
+          description: Hundredths of a percent
+          maximum: 10000
+          minimum: 1
+    Delegations:
+      type: object
+      required:
+      - spaceId
+      - delegatorId
+      - items
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        delegatorId:
+          $ref: "#/components/schemas/UUID"
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/DelegationSet"
+    FinishSignInRequest:
+      type: object
+      required:
+      - code
+      - state
+      properties:
+        code:
+          type: string
+          minLength: 1
+          maxLength: 2000
+          description: From the address that you came back to
+        state:
+          type: string
+          minLength: 1
+          maxLength: 100
+          description: From the same address
+    ForgotPasswordRequest:
+      type: object
+      required:
+      - email
+      properties:
+        email:
+          type: string
+          examples:
+          - charles@example.org
+          maxLength: 254
+    Identity:
+      type: object
+      required:
+      - id
+      - issuer
+      - label
+      - createdAt
+      - lastUsedAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        issuer:
+          type: string
+          examples:
+          - https://login.example.org/realms/members
+        label:
+          type:
+          - string
+          - "null"
+          examples:
+          - ada@example.org
+          description: What the provider called the person when it was added
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        lastUsedAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    Instant:
+      type: string
+      format: date-time
+      examples:
+      - 2022-03-10T16:15:50Z
+    Invitation:
+      type: object
+      required:
+      - id
+      - spaceId
+      - kind
+      - role
+      - message
+      - state
+      - uses
+      - invitedBy
+      - createdAt
+      - sentAt
+      - expiresAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        kind:
+          $ref: "#/components/schemas/InvitationKind"
+        userId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "The invited account, if kind is ACCOUNT"
+        handle:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        email:
+          type: string
+          examples:
+          - ada@example.org
+          description: "The invited address, if kind is ADDRESS"
+        token:
+          type: string
+          description: "If kind is LINK: everyone who has it can join on the page\
+            \ /invitation-links/{token} of this platform, or with POST /api/v1/invitation-links/{token}"
+        role:
+          $ref: "#/components/schemas/Role"
+        weight:
+          type: string
+          examples:
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "If it is missing, the space gives the weight"
+        message:
+          type: string
+          examples:
+          - We would love to have you.
+        state:
+          $ref: "#/components/schemas/InvitationState"
+        uses:
+          type: integer
+          format: int32
+          description: "How many people have joined, if kind is LINK"
+        invitedBy:
+          $ref: "#/components/schemas/UUID"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        sentAt:
+          $ref: "#/components/schemas/Instant"
+        expiresAt:
+          $ref: "#/components/schemas/Instant"
+        answeredAt:
+          $ref: "#/components/schemas/Instant"
+    InvitationCounts:
+      type: object
+      required:
+      - pending
+      - accepted
+      - declined
+      - expired
+      - revoked
+      properties:
+        pending:
+          type: integer
+          format: int32
+        accepted:
+          type: integer
+          format: int32
+        declined:
+          type: integer
+          format: int32
+        expired:
+          type: integer
+          format: int32
+        revoked:
+          type: integer
+          format: int32
+    InvitationKind:
+      type: string
+      enum:
+      - ACCOUNT
+      - ADDRESS
+      - LINK
+    InvitationList:
+      type: object
+      required:
+      - invited
+      - alreadyInvited
+      - alreadyMembers
+      - ignoredColumns
+      properties:
+        invited:
+          type: integer
+          format: int32
+          examples:
+          - 298
+          description: New invitations that were sent
+        alreadyInvited:
+          type: integer
+          format: int32
+          examples:
+          - 1
+          description: Lines whose invitation was pending already
+        alreadyMembers:
+          type: integer
+          format: int32
+          examples:
+          - 1
+          description: Lines that name members
+        ignoredColumns:
+          type: array
+          items:
+            type: string
+          description: "Columns that were not read. Check them: one of them may be\
+            \ a misspelled weight."
+    InvitationState:
+      type: string
+      enum:
+      - PENDING
+      - ACCEPTED
+      - DECLINED
+      - EXPIRED
+      - REVOKED
+    InviteRequest:
+      type: object
+      description: "Exactly one of userId, handle, email and openLink says who is\
+        \ invited."
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        handle:
+          type: string
+          examples:
+          - ada
+        email:
+          type: string
+          examples:
+          - ada@example.org
+        openLink:
+          type: boolean
+          description: true for a link that everyone can use who has it. It can only
+            give the role MEMBER
+        role:
+          $ref: "#/components/schemas/Role"
+          type: string
+          examples:
+          - MEMBER
+          default: MEMBER
+        weight:
+          type: string
+          examples:
+          - "1"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: A whole number of up to 38 digits. By default the space gives
+            it.
+        message:
+          type: string
+          examples:
+          - We would love to have you.
+          maxLength: 1000
+        validDays:
+          type: integer
+          format: int32
+          examples:
+          - 30
+          default: 30
+          maximum: 90
+          minimum: 1
+    JoinRequest:
+      type: object
+      required:
+      - userId
+      - handle
+      - displayName
+      - avatar
+      - message
+      - askedAt
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        handle:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        avatar:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          description: "The key of their picture, which is at /images/{key}"
+        message:
+          type: string
+          examples:
+          - I live on the third floor.
+        askedAt:
+          $ref: "#/components/schemas/Instant"
+    Joining:
+      type: string
+      enum:
+      - OPEN
+      - REQUEST
+      - INVITATION
+    JsonWebKey:
+      type: object
+      required:
+      - kty
+      - kid
+      - use
+      - alg
+      - "n"
+      - e
+      properties:
+        kty:
+          type: string
+          examples:
+          - RSA
+        kid:
+          type: string
+          description: The name of the key in access tokens
+        use:
+          type: string
+          examples:
+          - sig
+        alg:
+          type: string
+          examples:
+          - RS256
+        "n":
+          type: string
+          description: The modulus
+        e:
+          type: string
+          examples:
+          - AQAB
+          description: The exponent
+    JsonWebKeySet:
+      type: object
+      required:
+      - keys
+      properties:
+        keys:
+          type: array
+          items:
+            $ref: "#/components/schemas/JsonWebKey"
+    Limits:
+      type: object
+      required:
+      - members
+      - openProposals
+      - invitationsPerDay
+      properties:
+        members:
+          type: integer
+          format: int32
+        openProposals:
+          type: integer
+          format: int32
+        invitationsPerDay:
+          type: integer
+          format: int32
+    LimitsRequest:
+      type: object
+      description: "Where a limit is null or missing, that of the platform holds.\
+        \ What a space has beyond a new limit stays."
+      properties:
+        members:
+          type: integer
+          format: int32
+          examples:
+          - 500
+          description: How many members it can have
+          minimum: 0
+        openProposals:
+          type: integer
+          format: int32
+          examples:
+          - 20
+          description: How many of its proposals can be undecided at the same time
+          minimum: 0
+        invitationsPerDay:
+          type: integer
+          format: int32
+          examples:
+          - 100
+          description: How many people it can invite in 24 hours
+          minimum: 0
+    Link:
+      type: object
+      required:
+      - kind
+      - address
+      - subjectId
+      - expiresAt
+      - fields
+      - words
+      properties:
+        kind:
+          $ref: "#/components/schemas/LinkKind"
+        address:
+          type: string
+          examples:
+          - ada@example.org
+          description: Where the link was sent to
+        subjectId:
+          description: "What it is about, such as an invitation"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        expiresAt:
+          $ref: "#/components/schemas/Instant"
+        fields:
+          type: array
+          items:
+            type: string
+          description: What has to be sent with the request that uses the link
+        words:
+          type: object
+          additionalProperties:
+            type: string
+          description: "Words for the text of the page, such as handle"
+    LinkAnswers:
+      type: object
+      description: "Send the fields that the link asks for; without any, send {}."
+      properties:
+        password:
+          type: string
+          minLength: 15
+          examples:
+          - notes upon the memoir by Menabrea
+          maxLength: 128
+          description: A new password
+        handle:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        locale:
+          type: string
+          examples:
+          - en-GB
+          description: "With a new account: the language of mails to you, as a BCP\
+            \ 47 tag"
+    LinkIdentityRequest:
+      type: object
+      required:
+      - code
+      - state
+      - currentPassword
+      properties:
+        code:
+          type: string
+          minLength: 1
+          maxLength: 2000
+          description: From the address that you came back to
+        state:
+          type: string
+          minLength: 1
+          maxLength: 100
+          description: From the same address
+        currentPassword:
+          type: string
+          minLength: 1
+          examples:
+          - seven gulls on a quiet pier
+          maxLength: 256
+    LinkKind:
+      type: string
+      enum:
+      - CONFIRM_ADDRESS
+      - RESET_PASSWORD
+      - CHANGE_ADDRESS
+      - UNDO_ADDRESS_CHANGE
+      - ACCEPT_INVITATION
+    LoginRequest:
+      type: object
+      required:
+      - password
+      description: Send either email or handle.
+      properties:
+        email:
+          type: string
+          examples:
+          - ada@example.org
+          maxLength: 254
+        handle:
+          type: string
+          maxLength: 32
+          description: "Only for an account whose address others hold: it has no address\
+            \ to sign in by"
+        password:
+          type: string
+          minLength: 1
+          examples:
+          - seven gulls on a quiet pier
+          maxLength: 128
+    Member:
+      type: object
+      required:
+      - userId
+      - handle
+      - displayName
+      - avatar
+      - role
+      - weight
+      - joinedAt
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        handle:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        avatar:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          description: "The key of their picture, which is at /images/{key}"
+        role:
+          $ref: "#/components/schemas/Role"
+        weight:
+          type: string
+          examples:
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        joinedAt:
+          $ref: "#/components/schemas/Instant"
+    NewAuthenticatorApp:
+      type: object
+      required:
+      - secret
+      - uri
+      properties:
+        secret:
+          type: string
+          examples:
+          - JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP
+          description: "To type into the app, if it cannot read the QR code"
+        uri:
+          type: string
+          examples:
+          - otpauth://totp/dao.example.org:ada?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=dao.example.org&algorithm=SHA1&digits=6&period=30
+          description: "To show as a QR code, which the app reads"
+    NewPasskey:
+      type: object
+      required:
+      - passkey
+      - recoveryCodes
+      properties:
+        passkey:
+          $ref: "#/components/schemas/Passkey"
+        recoveryCodes:
+          type: array
+          items:
+            type: string
+          description: "Shown once: keep them where you find them without your devices.\
+            \ Empty if you still have some"
+    NewProgramToken:
+      type: object
+      required:
+      - token
+      - details
+      properties:
+        token:
+          type: string
+          description: The secret. It is shown only now
+        details:
+          $ref: "#/components/schemas/ProgramToken"
+    NoAmount:
+      type: string
+      enum:
+      - NARROWER_DELEGATION
+      - OTHER_SCOPE
+      - NO_WEIGHT
+      - ROUNDED_DOWN
+    NothingReceived:
+      type: string
+      enum:
+      - NO_DELEGATION
+      - ALL_AMOUNT_TO_ZERO
+    OfferedSpace:
+      type: object
+      required:
+      - id
+      - slug
+      - name
+      - about
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        slug:
+          type: string
+          examples:
+          - analytical-engines
+        name:
+          type: string
+          examples:
+          - Friends of Analytical Engines
+        about:
+          type: string
+          examples:
+          - We decide what to weave next.
+        logo:
+          type: string
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          description: The key of a picture. Only members can see that of a private
+            space
+    Operator:
+      type: object
+      required:
+      - userId
+      - handle
+      - displayName
+      - byConfiguration
+      - appointedBy
+      - appointedAt
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        handle:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        byConfiguration:
+          type: boolean
+          description: Whether the configuration of the platform names the person.
+            Then only a change of the configuration ends the role
+        appointedBy:
+          description: The operator who has appointed the person
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        appointedAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    Operators:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Operator"
+    OwnInvitation:
+      type: object
+      required:
+      - id
+      - space
+      - role
+      - message
+      - sentAt
+      - expiresAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        space:
+          $ref: "#/components/schemas/OfferedSpace"
+        role:
+          $ref: "#/components/schemas/Role"
+        weight:
+          type: string
+          examples:
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "If it is missing, the space gives the weight"
+        message:
+          type: string
+          examples:
+          - We would love to have you.
+        invitedBy:
+          type: string
+          examples:
+          - Ada Lovelace
+          description: Missing if a proposal decided it
+        sentAt:
+          $ref: "#/components/schemas/Instant"
+        expiresAt:
+          $ref: "#/components/schemas/Instant"
+    OwnSpace:
+      type: object
+      required:
+      - space
+      - role
+      - weight
+      - joinedAt
+      properties:
+        space:
+          $ref: "#/components/schemas/Space"
+        role:
+          $ref: "#/components/schemas/Role"
+        weight:
+          type: string
+          examples:
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        joinedAt:
+          $ref: "#/components/schemas/Instant"
+    PageAuditEntry:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/AuditEntry"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageBanView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Ban"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageIdentityView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Identity"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageInvitationView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      - counts
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Invitation"
+        nextCursor:
+          type:
+          - string
+          - "null"
+        counts:
+          $ref: "#/components/schemas/InvitationCounts"
+          type: object
+          description: "Of all invitations of the space, whatever the page shows"
+    PageJoinRequestView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/JoinRequest"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageMemberView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Member"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageOwnInvitationView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/OwnInvitation"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageOwnSpaceView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/OwnSpace"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PagePlatformAccount:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/PlatformAccount"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PagePlatformSpace:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/PlatformSpace"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageProgramTokenView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProgramToken"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageSessionView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Session"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageSpaceView:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Space"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    Passkey:
+      type: object
+      required:
+      - id
+      - name
+      - synced
+      - createdAt
+      - lastUsedAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        name:
+          type: string
+          examples:
+          - My phone
+        synced:
+          type: boolean
+          description: "Whether it is also on other devices, or in a backup"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        lastUsedAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    PasskeyAlgorithm:
+      type: object
+      required:
+      - type
+      - alg
+      properties:
+        type:
+          type: string
+          examples:
+          - public-key
+        alg:
+          type: integer
+          format: int64
+          examples:
+          - -7
+    PasskeyParty:
+      type: object
+      required:
+      - id
+      - name
+      properties:
+        id:
+          type: string
+          examples:
+          - dao.example.org
+        name:
+          type: string
+          examples:
+          - REChain DAO
+    PasskeySelection:
+      type: object
+      required:
+      - residentKey
+      - requireResidentKey
+      - userVerification
+      properties:
+        residentKey:
+          type: string
+          examples:
+          - required
+        requireResidentKey:
+          type: boolean
+        userVerification:
+          type: string
+          examples:
+          - required
+    PasskeyUser:
+      type: object
+      required:
+      - id
+      - name
+      - displayName
+      properties:
+        id:
+          type: string
+          description: Base64url
+        name:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+    Passkeys:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Passkey"
+    People:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/PublicAccount"
+    PlatformAccount:
+      type: object
+      required:
+      - id
+      - handle
+      - displayName
+      - avatar
+      - emailConfirmed
+      - status
+      - createdAt
+      - spaces
+      - suspension
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        handle:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        avatar:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          description: "The key of their picture, which is at /images/{key}"
+        emailConfirmed:
+          type: boolean
+          description: "Whether the person has proved to read the mail of their address.\
+            \ If not, it may belong to another person"
+        status:
+          $ref: "#/components/schemas/AccountStatus"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        spaces:
+          type: integer
+          format: int32
+          description: How many spaces the person is a member of
+        suspension:
+          description: Why the account is suspended
+          anyOf:
+          - $ref: "#/components/schemas/Suspension"
+            type: object
+          - type: "null"
+    PlatformSpace:
+      type: object
+      required:
+      - id
+      - slug
+      - name
+      - visibility
+      - members
+      - closed
+      - closedReason
+      - closedAt
+      - createdAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        slug:
+          type: string
+          examples:
+          - analytical-engines
+        name:
+          type: string
+          examples:
+          - Friends of Analytical Engines
+        visibility:
+          $ref: "#/components/schemas/Visibility"
+        members:
+          type: integer
+          format: int32
+          description: How many members it has
+        closed:
+          type: boolean
+        closedReason:
+          type:
+          - string
+          - "null"
+          examples:
+          - Sells watches.
+        closedAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+    Power:
+      type: object
+      required:
+      - spaceId
+      - userId
+      - at
+      - weight
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        userId:
+          $ref: "#/components/schemas/UUID"
+        at:
+          $ref: "#/components/schemas/Instant"
+        weight:
+          type: string
+          examples:
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        sources:
+          type: array
+          items:
+            $ref: "#/components/schemas/PowerSource"
+          description: Where the weight comes from. Only with explain=true
+        zeroBecause:
+          $ref: "#/components/schemas/ZeroReason"
+          type: string
+          description: Why the own weight is 0. Only with explain=true
+        delegated:
+          $ref: "#/components/schemas/DelegatedPower"
+          type: object
+          description: The weight that is delegated to others and comes from them.
+            Only with explain=true
+    PowerSource:
+      type: object
+      required:
+      - source
+      - weight
+      - since
+      - setBy
+      properties:
+        source:
+          $ref: "#/components/schemas/WeightSource"
+          type: string
+          examples:
+          - SET
+        weight:
+          type: string
+          examples:
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        since:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: Since when the member has this weight
+        setBy:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: Who set it
+    ProfileChange:
+      type: object
+      description: Fields that are left out or null stay as they are. Only avatar
+        is removed by null.
+      properties:
+        displayName:
+          type: string
+          minLength: 1
+          examples:
+          - Ada Lovelace
+          maxLength: 100
+        locale:
+          type: string
+          examples:
+          - en-GB
+          description: BCP 47 language tag
+        timeZone:
+          type: string
+          examples:
+          - Europe/London
+          description: IANA time zone
+        avatar:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
+          description: The key of a picture that was uploaded without a space. Null
+            removes the picture
+    ProgramAccess:
+      type: object
+      required:
+      - accessToken
+      - tokenType
+      - expiresIn
+      - scope
+      properties:
+        accessToken:
+          type: string
+          description: A JSON Web Token (RFC 9068)
+        tokenType:
+          type: string
+          examples:
+          - Bearer
+        expiresIn:
+          type: integer
+          format: int64
+          examples:
+          - 600
+          description: Seconds
+        scope:
+          $ref: "#/components/schemas/TokenScope"
+    ProgramToken:
+      type: object
+      required:
+      - id
+      - name
+      - scope
+      - createdAt
+      - expiresAt
+      - lastUsedAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        name:
+          type: string
+          examples:
+          - Monthly report
+        scope:
+          $ref: "#/components/schemas/TokenScope"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        expiresAt:
+          $ref: "#/components/schemas/Instant"
+        lastUsedAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    ProgramTokenRequest:
+      type: object
+      required:
+      - token
+      properties:
+        token:
+          type: string
+          minLength: 1
+          examples:
+          - dao_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
+          maxLength: 100
+    ProposingSettings:
+      type: object
+      required:
+      - role
+      - threshold
+      properties:
+        role:
+          $ref: "#/components/schemas/Role"
+          type: string
+          description: The lowest role that may publish proposals.
+        actionsRole:
+          type:
+          - string
+          - "null"
+          description: The lowest role that may publish proposals with actions. By
+            default OWNER.
+          anyOf:
+          - $ref: "#/components/schemas/Role"
+          - type: "null"
+        threshold:
+          type: string
+          examples:
+          - "100"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: The lowest own weight that an author needs immediately before
+            publishing.
+        openPerAuthor:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: How many undecided proposals an author may have.
+          maximum: 10000
+          minimum: 1
+        perAuthorPerDay:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: How many proposals an author may publish in 24 hours.
+          maximum: 10000
+          minimum: 1
+    ProviderOffer:
+      type: object
+      required:
+      - offered
+      - name
+      properties:
+        offered:
+          type: boolean
+        name:
+          type:
+          - string
+          - "null"
+          examples:
+          - Example Cooperative
+          description: For the label of the button
+    PublicAccount:
+      type: object
+      required:
+      - id
+      - handle
+      - displayName
+      - avatar
+      - status
+      - createdAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        handle:
+          type: string
+          examples:
+          - ada
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        avatar:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          description: "The key of their picture, which is at /images/{key}"
+        status:
+          $ref: "#/components/schemas/AccountStatus"
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+    PublicKeyCredentialCreationOptionsJSON:
+      type: object
+      required:
+      - rp
+      - user
+      - challenge
+      - pubKeyCredParams
+      - timeout
+      - excludeCredentials
+      - authenticatorSelection
+      - attestation
+      properties:
+        rp:
+          $ref: "#/components/schemas/PasskeyParty"
+        user:
+          $ref: "#/components/schemas/PasskeyUser"
+        challenge:
+          type: string
+          description: Base64url
+        pubKeyCredParams:
+          type: array
+          items:
+            $ref: "#/components/schemas/PasskeyAlgorithm"
+        timeout:
+          type: integer
+          format: int64
+          examples:
+          - 300000
+          description: Milliseconds
+        excludeCredentials:
+          type: array
+          items:
+            $ref: "#/components/schemas/PublicKeyCredentialDescriptorJSON"
+          description: "My passkeys: a device that has one of them refuses another"
+        authenticatorSelection:
+          $ref: "#/components/schemas/PasskeySelection"
+        attestation:
+          type: string
+          examples:
+          - none
+    PublicKeyCredentialDescriptorJSON:
+      type: object
+      required:
+      - type
+      - id
+      - transports
+      properties:
+        type:
+          type: string
+          examples:
+          - public-key
+        id:
+          type: string
+          description: Base64url
+        transports:
+          type: array
+          items:
+            type: string
+    PublicKeyCredentialRequestOptionsJSON:
+      type: object
+      required:
+      - challenge
+      - timeout
+      - rpId
+      - allowCredentials
+      - userVerification
+      properties:
+        challenge:
+          type: string
+          description: Base64url
+        timeout:
+          type: integer
+          format: int64
+          examples:
+          - 300000
+          description: Milliseconds
+        rpId:
+          type: string
+          examples:
+          - dao.example.org
+        allowCredentials:
+          type: array
+          items:
+            $ref: "#/components/schemas/PublicKeyCredentialDescriptorJSON"
+          description: Empty if every passkey for this platform will do
+        userVerification:
+          type: string
+          examples:
+          - required
+    PutDelegationsRequest:
+      type: object
+      required:
+      - scope
+      - delegates
+      description: Replaces all my delegations for this scope. Without delegates they
+        end. Weight that I do not delegate counts only if I vote myself.
+      properties:
+        scope:
+          $ref: "#/components/schemas/DelegationScope"
+        delegates:
+          type: array
+          maxItems: 20
+          items:
+            $ref: "#/components/schemas/DelegationShare"
+        expiresAt:
+          type: string
+          examples:
+          - 2027-01-01T00:00:00Z
+          description: When the delegations end. Without it they do not expire
+    PutMemberRequest:
+      type: object
+      description: Fields that are left out stay as they are. A new member has the
+        role MEMBER and weight 1 by default.
+      properties:
+        role:
+          $ref: "#/components/schemas/Role"
+          type: string
+          examples:
+          - MODERATOR
+        weight:
+          type: string
+          examples:
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: A whole number of up to 38 digits
+    ReasonRequest:
+      type: object
+      required:
+      - reason
+      properties:
+        reason:
+          type: string
+          minLength: 1
+          examples:
+          - Sells watches.
+          maxLength: 500
+          description: Why. Those whom it concerns can read it.
+    RecoveryCodes:
+      type: object
+      required:
+      - recoveryCodes
+      properties:
+        recoveryCodes:
+          type: array
+          items:
+            type: string
+          description: Keep them where you find them without your devices. Empty if
+            you still have some
+    RegisterRequest:
+      type: object
+      required:
+      - email
+      - handle
+      - displayName
+      - password
+      properties:
+        email:
+          type: string
+          examples:
+          - charles@example.org
+          maxLength: 254
+        handle:
+          type: string
+          minLength: 3
+          examples:
+          - charles
+          maxLength: 32
+          pattern: "^[a-z0-9_-]{3,32}$"
+        displayName:
+          type: string
+          minLength: 1
+          examples:
+          - Charles Babbage
+          maxLength: 100
+        password:
+          type: string
+          minLength: 15
+          examples:
+          - tea with the difference engine
+          maxLength: 128
+          description: Any characters. Only well-known passwords and your own names
+            are refused.
+        locale:
+          type: string
+          examples:
+          - en-GB
+          description: "The language of mails to you, as a BCP 47 tag. By default\
+            \ English"
+    RegistrationResponseJSON:
+      type: object
+      required:
+      - response
+      properties:
+        response:
+          $ref: "#/components/schemas/AuthenticatorAttestationResponseJSON"
+    RemovalRequest:
+      type: object
+      required:
+      - reason
+      properties:
+        reason:
+          type: string
+          minLength: 1
+          examples:
+          - Moved to another house.
+          maxLength: 500
+          description: Why. The person is told.
+    RenamePasskeyRequest:
+      type: object
+      required:
+      - name
+      properties:
+        name:
+          type: string
+          minLength: 1
+          examples:
+          - My old phone
+          maxLength: 100
+    ResentInvitations:
+      type: object
+      required:
+      - sent
+      properties:
+        sent:
+          type: integer
+          format: int32
+          examples:
+          - 120
+    Role:
+      type: string
+      enum:
+      - OWNER
+      - ADMIN
+      - MODERATOR
+      - AUTHOR
+      - MEMBER
+      - GUARDIAN
+    SecondFactorRequest:
+      type: object
+      required:
+      - ticket
+      description: "Send one of code, recoveryCode and credential."
+      properties:
+        ticket:
+          type: string
+          minLength: 1
+          maxLength: 100
+          description: From the answer to the password
+        code:
+          type: string
+          examples:
+          - "492039"
+          maxLength: 20
+          description: Of the authenticator app
+        recoveryCode:
+          type: string
+          examples:
+          - 0k7m2-q9x4t
+          maxLength: 40
+        credential:
+          $ref: "#/components/schemas/AuthenticationResponseJSON"
+          type: object
+          description: "What toJSON() of the PublicKeyCredential gives, which was\
+            \ asked for with passkeyOptions"
+    SecondFactors:
+      type: object
+      required:
+      - passkeys
+      - authenticatorApp
+      - recoveryCodesLeft
+      properties:
+        passkeys:
+          type: integer
+          format: int32
+          examples:
+          - 2
+        authenticatorApp:
+          type: boolean
+          description: Whether an authenticator app is set up
+        recoveryCodesLeft:
+          type: integer
+          format: int32
+          examples:
+          - 10
+    Session:
+      type: object
+      required:
+      - id
+      - current
+      - userAgent
+      - address
+      - createdAt
+      - lastUsedAt
+      - expiresAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        current:
+          type: boolean
+          description: Whether this request belongs to it
+        userAgent:
+          type: string
+          examples:
+          - Mozilla/5.0 (X11; Linux x86_64)
+        address:
+          type: string
+          examples:
+          - 203.0.113.7
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        lastUsedAt:
+          $ref: "#/components/schemas/Instant"
+        expiresAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: Unless it is used before
+    SignOffSettings:
+      type: object
+      required:
+      - count
+      - role
+      properties:
+        count:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 0
+        role:
+          $ref: "#/components/schemas/Role"
+          type: string
+          description: The lowest role that may sign.
+    SignedIn:
+      type: object
+      required:
+      - accessToken
+      - tokenType
+      - expiresIn
+      - user
+      properties:
+        accessToken:
+          type: string
+          description: A JSON Web Token (RFC 9068)
+        tokenType:
+          type: string
+          examples:
+          - Bearer
+        expiresIn:
+          type: integer
+          format: int64
+          examples:
+          - 600
+          description: Seconds
+        user:
+          $ref: "#/components/schemas/Account"
+    Space:
+      type: object
+      required:
+      - id
+      - slug
+      - name
+      - about
+      - logo
+      - cover
+      - visibility
+      - joining
+      - status
+      - closed
+      - closedReason
+      - createdAt
+      - updatedAt
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        slug:
+          type: string
+          examples:
+          - analytical-engines
+        name:
+          type: string
+          examples:
+          - Friends of Analytical Engines
+        about:
+          type: string
+          examples:
+          - We decide what to weave next.
+        logo:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          description: "The key of a picture. It is at /images/{key}; that of a private\
+            \ space has a signed address"
+        cover:
+          type:
+          - string
+          - "null"
+          description: "The key of a wide picture for the top of the page, like the\
+            \ logo"
+        visibility:
+          $ref: "#/components/schemas/Visibility"
+        joining:
+          $ref: "#/components/schemas/Joining"
+        status:
+          $ref: "#/components/schemas/SpaceStatus"
+        closed:
+          type: boolean
+          description: "Whether operators of the platform have closed the space. It\
+            \ can be read as before, but has no new members, invitations, proposals\
+            \ and comments"
+        closedReason:
+          type:
+          - string
+          - "null"
+          examples:
+          - Sells watches.
+          description: Why it is closed
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        updatedAt:
+          $ref: "#/components/schemas/Instant"
+    SpaceChange:
+      type: object
+      description: Fields that are left out or null stay as they are. Only logo and
+        cover are removed by null.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          examples:
+          - Friends of Analytical Engines
+          maxLength: 100
+        about:
+          type: string
+          examples:
+          - We decide what to weave next.
+          maxLength: 2000
+        visibility:
+          $ref: "#/components/schemas/Visibility"
+          type: string
+          examples:
+          - UNLISTED
+        joining:
+          $ref: "#/components/schemas/Joining"
+          type: string
+          examples:
+          - REQUEST
+        logo:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
+          description: The key of a picture that was uploaded to the space. Null removes
+            the logo
+        cover:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
+          description: "A wide picture for the top of the page, like the logo"
+    SpaceLimits:
+      type: object
+      required:
+      - spaceId
+      - members
+      - openProposals
+      - invitationsPerDay
+      - defaults
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        members:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: null if that of the platform holds
+        openProposals:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: null if that of the platform holds
+        invitationsPerDay:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: null if that of the platform holds
+        defaults:
+          $ref: "#/components/schemas/Limits"
+          type: object
+          description: The limits of the platform
+    SpaceSettings:
+      type: object
+      required:
+      - proposing
+      - signOffs
+      - timelock
+      - onlyByProposal
+      properties:
+        proposing:
+          $ref: "#/components/schemas/ProposingSettings"
+        signOffs:
+          $ref: "#/components/schemas/SignOffSettings"
+        timelock:
+          $ref: "#/components/schemas/TimelockSettings"
+        defaultRules:
+          type:
+          - object
+          - "null"
+          additionalProperties: {}
+          description: Voting rules that differ from the defaults of the voting system.
+        onlyByProposal:
+          type: boolean
+          description: Whether only proposals can change these settings.
+        voting:
+          $ref: "#/components/schemas/VotingSettings"
+    SpaceSettingsVersion:
+      type: object
+      required:
+      - spaceId
+      - version
+      - sha256
+      - settings
+      - setBy
+      - proposalId
+      - setAt
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        version:
+          type: integer
+          format: int64
+          description: "Counts from 0, the version with the default settings."
+        sha256:
+          type: string
+          description: The SHA-256 hash of the canonical settings.
+        settings:
+          $ref: "#/components/schemas/SpaceSettings"
+        setBy:
+          description: Who set them.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        proposalId:
+          description: The proposal that changed them.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        setAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    SpaceStatus:
+      type: string
+      enum:
+      - ACTIVE
+    SpaceTemplate:
+      type: string
+      enum:
+      - ASSOCIATION
+      - COOPERATIVE
+      - COMPANY_BOARD
+      - TOKEN_COMMUNITY
+      - NEIGHBOURHOOD_BUDGET
+    SpaceTemplateChoice:
+      type: object
+      required:
+      - about
+      - sentence
+      properties:
+        about:
+          $ref: "#/components/schemas/Topic"
+        sentence:
+          type: string
+          examples:
+          - "People ask to join, and an owner or admin admits them."
+    SpaceTemplateView:
+      type: object
+      required:
+      - id
+      - name
+      - summary
+      - joining
+      - durationSeconds
+      - defaultRules
+      - choices
+      properties:
+        id:
+          $ref: "#/components/schemas/SpaceTemplate"
+          type: string
+          description: Send it as template when you create a space.
+        name:
+          type: string
+          examples:
+          - Association
+        summary:
+          type: string
+          examples:
+          - A club or society whose members have one vote each.
+        joining:
+          $ref: "#/components/schemas/Joining"
+        durationSeconds:
+          type: integer
+          format: int64
+          examples:
+          - 604800
+        defaultRules:
+          type: object
+          additionalProperties: {}
+          description: The defaultRules of the space's settings.
+        choices:
+          type: array
+          items:
+            $ref: "#/components/schemas/SpaceTemplateChoice"
+          description: Each choice in a sentence.
+    SpaceTemplates:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/SpaceTemplateView"
+    Suspension:
+      type: object
+      required:
+      - reason
+      - suspendedBy
+      - suspendedAt
+      properties:
+        reason:
+          type: string
+          examples:
+          - Sells watches.
+        suspendedBy:
+          description: The operator; null for an internal request
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        suspendedAt:
+          $ref: "#/components/schemas/Instant"
+    TimelockSettings:
+      type: object
+      required:
+      - challengeSeconds
+      - minDelaySeconds
+      - graceSeconds
+      - vetoRoles
+      properties:
+        challengeSeconds:
+          type: integer
+          format: int64
+          maximum: 31536000
+          minimum: 0
+        minDelaySeconds:
+          type: integer
+          format: int64
+          maximum: 31536000
+          minimum: 0
+        graceSeconds:
+          type: integer
+          format: int64
+          maximum: 31536000
+          minimum: 1
+        vetoRoles:
+          type: array
+          uniqueItems: true
+          items:
+            $ref: "#/components/schemas/Role"
+    TokenScope:
+      type: string
+      enum:
+      - READ
+      - VOTE
+      - MANAGE
+    Topic:
+      type: string
+      enum:
+      - JOINING
+      - QUORUM
+      - MAJORITY
+      - DURATION
+      - DELEGATION
+      - TIME_ZONE
+    TotpCodeRequest:
+      type: object
+      required:
+      - code
+      properties:
+        code:
+          type: string
+          minLength: 1
+          examples:
+          - "492039"
+          maxLength: 20
+          description: "Six digits, as the app shows"
+    UUID:
+      type: string
+      format: uuid
+      pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    UsedLink:
+      type: object
+      required:
+      - kind
+      - subjectId
+      properties:
+        kind:
+          $ref: "#/components/schemas/LinkKind"
+        subjectId:
+          description: "What it was about, such as an invitation"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+    Visibility:
+      type: string
+      enum:
+      - PUBLIC
+      - UNLISTED
+      - PRIVATE
+    VotingSettings:
+      type: object
+      properties:
+        durationSeconds:
+          type:
+          - integer
+          - "null"
+          format: int64
+          examples:
+          - 604800
+          description: "How long a vote lasts, if its author chooses nothing else."
+          maximum: 31622400
+          minimum: 1
+        timeZone:
+          type:
+          - string
+          - "null"
+          examples:
+          - Europe/Zurich
+          description: The time zone in which the ends of votes are chosen and shown.
+    WeightImport:
+      type: object
+      required:
+      - spaceId
+      - effectiveAt
+      - changed
+      - unchanged
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        effectiveAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: Since when the weights count
+        changed:
+          type: integer
+          format: int32
+          examples:
+          - 49998
+        unchanged:
+          type: integer
+          format: int32
+          examples:
+          - 2
+          description: Lines with the weight that the member already had
+    WeightItem:
+      type: object
+      required:
+      - weight
+      description: "Exactly one of userId, handle and email"
+      properties:
+        userId:
+          type: string
+        handle:
+          type: string
+          examples:
+          - ada
+        email:
+          type: string
+        weight:
+          type: string
+          examples:
+          - "250"
+    WeightSource:
+      type: string
+      enum:
+      - FOUNDED
+      - JOINED
+      - SET
+      - IMPORTED
+      - DECIDED
+      - LEFT
+    ZeroReason:
+      type: string
+      enum:
+      - NOT_A_MEMBER
+      - LEFT
+      - SET_TO_ZERO
+    Problem:
+      type: object
+      required:
+      - type
+      - title
+      - status
+      - detail
+      - code
+      additionalProperties: true
+      description: An error (RFC 9457); some have more fields
+      properties:
+        type:
+          type: string
+          description: "urn:rechain-dao:problem: and the code"
+        title:
+          type: string
+          description: The same for every occurrence
+        status:
+          type: integer
+          description: The HTTP status
+        detail:
+          type: string
+          description: "What is wrong with this request, for people"
+        code:
+          type: string
+          enum:
+          - account-suspended
+          - already-member
+          - bad-gateway
+          - delegate-not-a-member
+          - email-taken
+          - execution-reused
+          - forbidden
+          - gateway-timeout
+          - handle-taken
+          - headers-too-large
+          - idempotency-key-reused
+          - identity-not-proved
+          - identity-taken
+          - internal-error
+          - invalid-credentials
+          - invalid-passkey
+          - invalid-program-token
+          - invalid-refresh-token
+          - invalid-second-factor
+          - invitation-closed
+          - joining-by-invitation
+          - joining-by-request
+          - last-operator
+          - last-owner
+          - last-sign-in-method
+          - link-closed
+          - malformed-request
+          - method-not-allowed
+          - no-second-factor
+          - not-acceptable
+          - not-found
+          - operator-by-configuration
+          - passkey-taken
+          - passkeys-unavailable
+          - payload-too-large
+          - precondition-failed
+          - precondition-required
+          - recent-sign-in-required
+          - request-timeout
+          - second-factor-required
+          - settings-by-proposal-only
+          - settings-unusable
+          - sign-in-closed
+          - sign-in-expired
+          - slug-taken
+          - space-closed
+          - space-limit-reached
+          - state-conflict
+          - too-many-delegations
+          - too-many-passkeys
+          - too-many-program-tokens
+          - too-many-requests
+          - unauthenticated
+          - unavailable
+          - unsupported-media-type
+          - uri-too-long
+          - user-banned
+          - user-is-operator
+          - wrong-password
+          description: "The stable code of the error, for programs"
+        traceId:
+          type: string
+          description: Finds the request in the logs
+        errors:
+          type: array
+          items:
+            type: object
+            required:
+            - field
+            - rule
+            - message
+            description: A rule that the request breaks
+            properties:
+              field:
+                type: string
+                description: "Where: a field, a parameter, a header, a line"
+              rule:
+                type: string
+                description: The stable name of the rule
+              message:
+                type: string
+                description: "What is wrong, for people"
+          description: The rules that the request breaks
+  securitySchemes:
+    accessToken:
+      description: The access token of a sign-in
+      type: http
+      scheme: bearer
+      bearerFormat: JWT
+tags:
+- name: auth
+- name: delegations
+- name: invitations
+- name: links
+- name: operators
+- name: spaces
+- name: users
+paths:
+  /.well-known/jwks.json:
+    get:
+      summary: The keys that verify access tokens
+      description: A JSON Web Key Set (RFC 7517).
+      tags:
+      - auth
+      parameters:
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The key set
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/JsonWebKeySet"
+        "304":
+          description: Not changed since the version in If-None-Match
+        "503":
+          description: "unavailable: there are no keys yet"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/change-password:
+    post:
+      summary: Change my password
+      description: All my other sessions end.
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ChangePasswordRequest"
+        required: true
+      responses:
+        "204":
+          description: Changed
+        "400":
+          description: "malformed-request: the new password cannot be used"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: wrong-password
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  value:
+                    type: urn:rechain-dao:problem:wrong-password
+                    title: The current password is wrong
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: wrong-password
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many failures, or overload"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/confirm-password:
+    post:
+      summary: Enter my password again
+      description: "For the next ten minutes, I can change my passkeys, authenticator\
+        \ app and recovery codes in this session. A new session can do so for its\
+        \ first ten minutes."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ConfirmPasswordRequest"
+        required: true
+      responses:
+        "204":
+          description: The password is right
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: wrong-password
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  value:
+                    type: urn:rechain-dao:problem:wrong-password
+                    title: The current password is wrong
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: wrong-password
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many failures, or overload"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/forgot-password:
+    post:
+      summary: Send me a link to choose a new password
+      description: "The response is the same whether the address has an account or\
+        \ not. Only an account that has confirmed the address gets a mail. If yours\
+        \ has not, register again with the address."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ForgotPasswordRequest"
+        required: true
+      responses:
+        "202":
+          description: Accepted
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many mails were asked for"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/login:
+    post:
+      summary: Sign in
+      description: "The response has the access token. The refresh token comes in\
+        \ an HttpOnly cookie. Another cookie marks the device as known. A sign-in\
+        \ from an unknown device is told to the holder by mail. If the account has\
+        \ a second factor, the answer is 401 with the code second-factor-required.\
+        \ It has a ticket, the methods that the account can use, and passkeyOptions\
+        \ if it has passkeys. Go on at /auth/login/second-factor."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            examples:
+              demo:
+                summary: A member of the demo data
+                value:
+                  email: ada@example.org
+                  password: seven gulls on a quiet pier
+              registered:
+                summary: The account that the example of registering creates
+                value:
+                  email: charles@example.org
+                  password: tea with the difference engine
+            schema:
+              $ref: "#/components/schemas/LoginRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: "invalid-credentials: unknown address or wrong password. second-factor-required:\
+            \ the password is right, but not enough"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-credentials:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-credentials
+                    title: The e-mail address or the password is wrong
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: invalid-credentials
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                second-factor-required:
+                  value:
+                    type: urn:rechain-dao:problem:second-factor-required
+                    title: The account needs a second factor after the password
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: second-factor-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "account-suspended, with the reason. Only told after the right\
+            \ password"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                account-suspended:
+                  value:
+                    type: urn:rechain-dao:problem:account-suspended
+                    title: The account is suspended
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: account-suspended
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many failures, or overload"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/login/passkey:
+    post:
+      summary: Sign in with a passkey
+      description: "Send what toJSON() of the PublicKeyCredential gives. The response\
+        \ is the same as after a sign-in by password. There is no second factor, because\
+        \ the device has verified its holder."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AuthenticationResponseJSON"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: invalid-passkey
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-passkey:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-passkey
+                    title: The passkey was not accepted
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: invalid-passkey
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: account-suspended
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                account-suspended:
+                  value:
+                    type: urn:rechain-dao:problem:account-suspended
+                    title: The account is suspended
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: account-suspended
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/login/passkey/options:
+    post:
+      summary: Begin to sign in with a passkey
+      description: "Pass the response to PublicKeyCredential.parseRequestOptionsFromJSON,\
+        \ and its result to navigator.credentials.get. The challenge works once, for\
+        \ ten minutes. The response is the same for everyone but for the challenge."
+      tags:
+      - auth
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PublicKeyCredentialRequestOptionsJSON"
+        "409":
+          description: passkeys-unavailable
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                passkeys-unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:passkeys-unavailable
+                    title: This platform has no address that passkeys work with
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: passkeys-unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/login/second-factor:
+    post:
+      summary: Complete a sign-in with a second factor
+      description: "Begin at /auth/login. Its ticket works once, for ten minutes.\
+        \ The response is the same as there without a second factor."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SecondFactorRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: "invalid-second-factor: try again with the same ticket. sign-in-expired:\
+            \ begin with the password again"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-second-factor:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-second-factor
+                    title: The second factor was not accepted
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: invalid-second-factor
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                sign-in-expired:
+                  value:
+                    type: urn:rechain-dao:problem:sign-in-expired
+                    title: The sign-in took too long; begin again
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: sign-in-expired
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many failures, or overload"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/logout:
+    post:
+      summary: Sign out
+      description: "Ends the session of the access token, if the token is still valid,\
+        \ and the session of the cookie. Can be repeated."
+      tags:
+      - auth
+      parameters:
+      - description: Any value. Clients that send neither an access token nor Sec-Fetch-Site
+          nor Origin need it.
+        in: header
+        name: X-Requested-With
+      responses:
+        "204":
+          description: Signed out
+        "403":
+          description: "forbidden: the request comes from another site"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/logout-everywhere:
+    post:
+      summary: Sign out everywhere
+      description: "Ends all my sessions, also this one."
+      tags:
+      - auth
+      responses:
+        "204":
+          description: Signed out
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/oidc:
+    get:
+      summary: "Whether I can sign in with a provider, and its name"
+      tags:
+      - auth
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProviderOffer"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/oidc/begin:
+    post:
+      summary: Begin to sign in with the provider
+      description: "The response has the address where you sign in, and a cookie that\
+        \ ties it to your browser for ten minutes. The provider then sends you back\
+        \ to /sign-in/callback with a code and a state. Finish with them and the cookie."
+      tags:
+      - auth
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BegunSignIn"
+        "404":
+          description: "not-found: there is no provider"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the provider does not answer"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/oidc/finish:
+    post:
+      summary: Finish to sign in with the provider
+      description: "The response is that of /auth/login. The first sign-in creates\
+        \ an account, unless an account has confirmed the address that the provider\
+        \ names. In that case, sign in to it, and add the identity at /users/me/identities."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FinishSignInRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: "identity-not-proved: the provider refuses the code"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                identity-not-proved:
+                  value:
+                    type: urn:rechain-dao:problem:identity-not-proved
+                    title: The provider has not proved who you are
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: identity-not-proved
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: account-suspended
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                account-suspended:
+                  value:
+                    type: urn:rechain-dao:problem:account-suspended
+                    title: The account is suspended
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: account-suspended
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: there is no provider"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "email-taken: an account has confirmed your address"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                email-taken:
+                  value:
+                    type: urn:rechain-dao:problem:email-taken
+                    title: The e-mail address belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: email-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "410":
+          description: "sign-in-closed: it was finished, has expired or began in another\
+            \ browser"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                sign-in-closed:
+                  value:
+                    type: urn:rechain-dao:problem:sign-in-closed
+                    title: "The sign-in was finished, has expired or began in another\
+                      \ browser"
+                    status: 410
+                    detail: Explains what is wrong with this request.
+                    code: sign-in-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the provider does not answer"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/passkey-options:
+    post:
+      summary: Begin to register a passkey
+      description: "Pass the response to PublicKeyCredential.parseCreationOptionsFromJSON,\
+        \ and its result to navigator.credentials.create. The challenge works once,\
+        \ for ten minutes."
+      tags:
+      - auth
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PublicKeyCredentialCreationOptionsJSON"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: recent-sign-in-required
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:recent-sign-in-required
+                    title: Confirm your password first
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: recent-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: passkeys-unavailable
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                passkeys-unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:passkeys-unavailable
+                    title: This platform has no address that passkeys work with
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: passkeys-unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/passkeys:
+    get:
+      summary: "My passkeys, newest first"
+      tags:
+      - auth
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Passkeys"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Register a passkey
+      description: "The credential is what toJSON() of the new PublicKeyCredential\
+        \ gives. I can sign in with the passkey alone. From now on, signing in by\
+        \ password needs a second factor. The response has recovery codes if I have\
+        \ none left. If the request is sent again, it has none."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddPasskeyRequest"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NewPasskey"
+        "400":
+          description: "malformed-request: also if the passkey was not created for\
+            \ /auth/passkey-options"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "passkey-taken, too-many-passkeys, passkeys-unavailable"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                passkey-taken:
+                  value:
+                    type: urn:rechain-dao:problem:passkey-taken
+                    title: The passkey is registered already
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: passkey-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                too-many-passkeys:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-passkeys
+                    title: You have too many passkeys
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: too-many-passkeys
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                passkeys-unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:passkeys-unavailable
+                    title: This platform has no address that passkeys work with
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: passkeys-unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: hashing is overloaded"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/passkeys/{id}:
+    put:
+      summary: Rename a passkey
+      tags:
+      - auth
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenamePasskeyRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Passkey"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no passkey of mine"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    delete:
+      summary: Remove a passkey
+      tags:
+      - auth
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Removed
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: recent-sign-in-required
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:recent-sign-in-required
+                    title: Confirm your password first
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: recent-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no passkey of mine"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "last-sign-in-method: you could not sign in any more"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                last-sign-in-method:
+                  value:
+                    type: urn:rechain-dao:problem:last-sign-in-method
+                    title: You could not sign in any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: last-sign-in-method
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/refresh:
+    post:
+      summary: Get the next access token
+      description: "Exchanges the refresh token of the cookie for the next one. A\
+        \ token can be used once. A second use ends the session, unless the same client\
+        \ sends it right after the first."
+      tags:
+      - auth
+      parameters:
+      - description: Any value. Clients that send neither Sec-Fetch-Site nor Origin
+          need it.
+        in: header
+        name: X-Requested-With
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "401":
+          description: invalid-refresh-token
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-refresh-token:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-refresh-token
+                    title: The session has ended; sign in again
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: invalid-refresh-token
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: the request comes from another site"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/register:
+    post:
+      summary: Register
+      description: "Safe to repeat with the same Idempotency-Key. You get a mail with\
+        \ a link that confirms your address. If another account holds the address\
+        \ without having confirmed it, you get the address by confirming it; until\
+        \ then, sign in by your handle."
+      tags:
+      - auth
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RegisterRequest"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Account"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "email-taken, handle-taken"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                email-taken:
+                  value:
+                    type: urn:rechain-dao:problem:email-taken
+                    title: The e-mail address belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: email-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                handle-taken:
+                  value:
+                    type: urn:rechain-dao:problem:handle-taken
+                    title: The handle belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: handle-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: hashing is overloaded"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/second-factors:
+    get:
+      summary: My second factors
+      description: "With a passkey or an authenticator app, signing in by password\
+        \ needs a second factor."
+      tags:
+      - auth
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SecondFactors"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/second-factors/authenticator-app:
+    delete:
+      summary: Remove my authenticator app
+      tags:
+      - auth
+      responses:
+        "204":
+          description: Removed
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: recent-sign-in-required
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:recent-sign-in-required
+                    title: Confirm your password first
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: recent-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: I have none"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Begin to set up an authenticator app
+      description: The secret is shown only in this response. Send the first code
+        of the app to /confirmation within 15 minutes. Until then nothing changes.
+      tags:
+      - auth
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NewAuthenticatorApp"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: recent-sign-in-required
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:recent-sign-in-required
+                    title: Confirm your password first
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: recent-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/second-factors/authenticator-app/confirmation:
+    post:
+      summary: Confirm a new authenticator app
+      description: "From now on, signing in by password needs a second factor. The\
+        \ app replaces the one that you had. The response has recovery codes if you\
+        \ have none left. Sending the same code again changes nothing, and shows no\
+        \ recovery codes; get new ones if you have not seen them."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TotpCodeRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecoveryCodes"
+        "400":
+          description: "malformed-request: the code is wrong, or it took too long"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: hashing is overloaded"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/second-factors/recovery-codes:
+    post:
+      summary: Get new recovery codes
+      description: "Ten codes, each of which works once in place of a passkey or an\
+        \ authenticator app. They are shown only in this response. The old ones stop\
+        \ working."
+      tags:
+      - auth
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecoveryCodes"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: recent-sign-in-required
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:recent-sign-in-required
+                    title: Confirm your password first
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: recent-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: no-second-factor
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                no-second-factor:
+                  value:
+                    type: urn:rechain-dao:problem:no-second-factor
+                    title: The account has no second factor
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: no-second-factor
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: hashing is overloaded"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/sessions:
+    get:
+      summary: "My open sessions, newest first"
+      tags:
+      - auth
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageSessionView"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    delete:
+      summary: End all my sessions but this one
+      tags:
+      - auth
+      responses:
+        "204":
+          description: Ended
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/sessions/{id}:
+    delete:
+      summary: End one of my sessions
+      tags:
+      - auth
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Ended
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no open session of mine"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/token:
+    post:
+      summary: Get an access token for a program
+      description: "Send it as Authorization: Bearer. When it has expired, come back\
+        \ for the next one."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ProgramTokenRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProgramAccess"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: invalid-program-token
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-program-token:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-program-token
+                    title: "The token is unknown, has expired or was revoked"
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: invalid-program-token
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/invitation-links/{token}:
+    get:
+      summary: What an open link is for
+      description: Everyone who has the link may read this. It changes nothing.
+      tags:
+      - invitations
+      parameters:
+      - name: token
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnInvitation"
+        "404":
+          description: "not-found: no link that can still be used"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    post:
+      summary: Join a space by an open link
+      description: "Also takes the token of a link from a mail, and joins with the\
+        \ account that I am signed in to. People who were removed from the space need\
+        \ an invitation of their own."
+      tags:
+      - invitations
+      parameters:
+      - name: token
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "201":
+          description: Joined
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "200":
+          description: I was a member already
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "invitation-closed, joining-by-invitation, user-banned, space-closed,\
+            \ space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invitation-closed:
+                  value:
+                    type: urn:rechain-dao:problem:invitation-closed
+                    title: The invitation cannot be accepted any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                joining-by-invitation:
+                  value:
+                    type: urn:rechain-dao:problem:joining-by-invitation
+                    title: Joining the space needs an invitation
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: joining-by-invitation
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                user-banned:
+                  value:
+                    type: urn:rechain-dao:problem:user-banned
+                    title: The person is banned from the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: user-banned
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/links/{token}:
+    post:
+      summary: Use a link from a mail
+      description: Does what the link is for. A link works once.
+      tags:
+      - links
+      parameters:
+      - name: token
+        in: path
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LinkAnswers"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UsedLink"
+        "400":
+          description: "malformed-request: the new password cannot be used"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "email-taken: another account has confirmed the address meanwhile"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                email-taken:
+                  value:
+                    type: urn:rechain-dao:problem:email-taken
+                    title: The e-mail address belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: email-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "410":
+          description: link-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                link-closed:
+                  value:
+                    type: urn:rechain-dao:problem:link-closed
+                    title: "The link was used before, has expired or was withdrawn"
+                    status: 410
+                    detail: Explains what is wrong with this request.
+                    code: link-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: hashing is overloaded"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    get:
+      summary: What a link from a mail is for
+      description: This changes nothing.
+      tags:
+      - links
+      parameters:
+      - name: token
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Link"
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "410":
+          description: link-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                link-closed:
+                  value:
+                    type: urn:rechain-dao:problem:link-closed
+                    title: "The link was used before, has expired or was withdrawn"
+                    status: 410
+                    detail: Explains what is wrong with this request.
+                    code: link-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/operator/accounts:
+    get:
+      summary: "The accounts of the platform, newest first"
+      description: "For operators. Without a filter, all accounts."
+      tags:
+      - operators
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - description: The whole address
+        example: ada@example.org
+        name: email
+        in: query
+        schema:
+          type: string
+      - description: "The whole handle, in any case"
+        example: ada
+        name: handle
+        in: query
+        schema:
+          type: string
+      - name: id
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - schema:
+          $ref: "#/components/schemas/AccountStatus"
+        name: status
+        in: query
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PagePlatformAccount"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/operator/accounts/{userId}/suspension:
+    put:
+      summary: Suspend an account
+      description: "For operators. The person is signed out everywhere within seconds,\
+        \ and their programs lose their access. The reason is told by mail, and to\
+        \ who signs in with the right password. Suspending the account again changes\
+        \ nothing; the first reason stays."
+      tags:
+      - operators
+      parameters:
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+        required: true
+      responses:
+        "200":
+          description: Suspended
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlatformAccount"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: there is no such account, or it was closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "user-is-operator: dismiss the operator first"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                user-is-operator:
+                  value:
+                    type: urn:rechain-dao:problem:user-is-operator
+                    title: The person is an operator of the platform
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: user-is-operator
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    delete:
+      summary: Restore a suspended account
+      description: "For operators. The person can sign in again, and is still a member\
+        \ of their spaces. They have to create new tokens for their programs. Restoring\
+        \ the account again changes nothing."
+      tags:
+      - operators
+      parameters:
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: Restored
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlatformAccount"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: there is no such account, or it was closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/operator/audit-log:
+    get:
+      summary: "What operators did, and who got which role in a space, newest first"
+      description: "For operators. Entries are never changed, and deleted after 180\
+        \ days."
+      tags:
+      - operators
+      parameters:
+      - description: Only what this person did
+        name: actorId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - description: "The earliest time, inclusive"
+        example: 2026-12-24T18:00:00Z
+        name: from
+        in: query
+        schema:
+          type: string
+      - schema:
+          $ref: "#/components/schemas/AuditKind"
+        name: kind
+        in: query
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - description: Only what is about this space
+        name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - description: "The latest time, exclusive"
+        example: 2026-12-25T18:00:00Z
+        name: until
+        in: query
+        schema:
+          type: string
+      - description: Only what is about this account
+        name: userId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageAuditEntry"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/operator/operators:
+    get:
+      summary: Who operates the platform
+      description: For operators.
+      tags:
+      - operators
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Operators"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/operator/operators/{userId}:
+    delete:
+      summary: Dismiss an operator
+      description: "For operators, who can also dismiss themselves. It takes effect\
+        \ at once. Doing it again changes nothing."
+      tags:
+      - operators
+      parameters:
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Dismissed
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "last-operator: appoint another one first; operator-by-configuration:\
+            \ only a change of the configuration ends the role"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                last-operator:
+                  value:
+                    type: urn:rechain-dao:problem:last-operator
+                    title: The platform needs at least one operator
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: last-operator
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                operator-by-configuration:
+                  value:
+                    type: urn:rechain-dao:problem:operator-by-configuration
+                    title: The configuration of the platform names this operator
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: operator-by-configuration
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    put:
+      summary: Make a person an operator
+      description: For operators. Doing it again changes nothing.
+      tags:
+      - operators
+      parameters:
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "201":
+          description: Appointed
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Operator"
+        "200":
+          description: The person was an operator already
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Operator"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no active account has this id"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: there are as many operators as there can be"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/operator/spaces:
+    get:
+      summary: "The spaces of the platform, newest first"
+      description: "For operators. Private spaces too, but nothing of what happens\
+        \ in them."
+      tags:
+      - operators
+      parameters:
+      - description: "Only closed spaces, or only open ones"
+        name: closed
+        in: query
+        schema:
+          type: boolean
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - description: A part of the name or slug. Case and accents do not matter.
+        name: q
+        in: query
+        schema:
+          type: string
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PagePlatformSpace"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/operator/spaces/{spaceId}:
+    get:
+      summary: "A space, also a private one"
+      description: For operators.
+      tags:
+      - operators
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlatformSpace"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/operator/spaces/{spaceId}/closure:
+    delete:
+      summary: Open a closed space again
+      description: For operators. Opening it again changes nothing.
+      tags:
+      - operators
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: Open
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlatformSpace"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: an owner has changed the space just now.\
+            \ Try again"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    put:
+      summary: Close a space
+      description: "For operators. The space can be read as before and shows the reason,\
+        \ but gets no new members, invitations, proposals and comments. Votes that\
+        \ were published before go on. Closing it again changes nothing; the first\
+        \ reason stays."
+      tags:
+      - operators
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReasonRequest"
+        required: true
+      responses:
+        "200":
+          description: Closed
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlatformSpace"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: an owner has changed the space just now.\
+            \ Try again"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/operator/spaces/{spaceId}/limits:
+    put:
+      summary: Set the limits of a space
+      description: For operators. They hold from now on.
+      tags:
+      - operators
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LimitsRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpaceLimits"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: the limits have changed since they were\
+            \ read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "428":
+          description: "precondition-required: send If-Match"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-required:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-required
+                    title: The request must say which version it changes
+                    status: 428
+                    detail: Explains what is wrong with this request.
+                    code: precondition-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: The limits of a space
+      description: For operators. The ETag names their version. Send it as If-Match
+        to change them.
+      tags:
+      - operators
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpaceLimits"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not an operator"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/space-templates:
+    get:
+      summary: The templates for new spaces
+      description: Each choice of a template is explained in a sentence.
+      tags:
+      - spaces
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpaceTemplates"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/spaces:
+    get:
+      summary: "The public spaces, newest first"
+      description: "With q, only those whose name contains it."
+      tags:
+      - spaces
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - description: A part of the name. Case and accents do not matter.
+        name: q
+        in: query
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageSpaceView"
+        "304":
+          description: Not changed since the version in If-None-Match
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    post:
+      summary: Create a space
+      description: I become its owner with weight 1. A template chooses who may join
+        and how votes are decided. Safe to repeat with the same Idempotency-Key.
+      tags:
+      - spaces
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateSpaceRequest"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Space"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: slug-taken
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                slug-taken:
+                  value:
+                    type: urn:rechain-dao:problem:slug-taken
+                    title: The slug belongs to another space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: slug-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}:
+    patch:
+      summary: Change a space
+      description: For its owners and admins.
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SpaceChange"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Space"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: the space has changed since it was read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "428":
+          description: "precondition-required: send If-Match"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-required:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-required
+                    title: The request must say which version it changes
+                    status: 428
+                    detail: Explains what is wrong with this request.
+                    code: precondition-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: A space
+      description: The ETag names its version. Send it as If-Match to change the space.
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Space"
+        "304":
+          description: Not changed since the version in If-None-Match
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/spaces/{idOrSlug}/bans:
+    get:
+      summary: "Who is banned from a space, oldest first"
+      description: For owners and admins.
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageBanView"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Ban a person from a space
+      description: "For owners, and for admins if the person is no owner, admin or\
+        \ guardian. A member is removed. The person is told the reason, and cannot\
+        \ join, ask to join or be invited until the ban is lifted."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BanRequest"
+        required: true
+      responses:
+        "201":
+          description: Banned
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Ban"
+        "200":
+          description: The person was banned already; the first reason stays
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Ban"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: my role does not allow this, or it is me"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such user"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "last-owner: name another owner first"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                last-owner:
+                  value:
+                    type: urn:rechain-dao:problem:last-owner
+                    title: A space needs at least one owner
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: last-owner
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/bans/{userId}:
+    delete:
+      summary: Lift a ban
+      description: "For owners and admins. The person can be invited again, or ask\
+        \ to join. Lifting it again changes nothing."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Lifted
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such person\
+            \ in it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/delegates:
+    get:
+      summary: The delegates who receive the most weight
+      tags:
+      - delegations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+          default: 50
+          maximum: 200
+          minimum: 1
+      - description: For this proposal
+        name: proposalId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - description: For proposals with this label
+        name: topic
+        in: query
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DelegateList"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/spaces/{idOrSlug}/delegations:
+    put:
+      summary: Delegate my weight
+      description: "Replaces all my delegations for one scope: the space, a topic\
+        \ (a label of proposals) or one proposal. The narrowest scope counts. The\
+        \ change affects votes that start later. If I vote myself, my own weight counts\
+        \ for my ballot, even if a delegate has voted before."
+      tags:
+      - delegations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PutDelegationsRequest"
+        required: true
+      responses:
+        "200":
+          description: All my delegations in this space
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Delegations"
+        "400":
+          description: "malformed-request: for example more than my whole weight,\
+            \ or a delegate named twice"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: I am not a member"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: too-many-delegations
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-delegations:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-delegations
+                    title: You have delegations for too many topics and proposals
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: too-many-delegations
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: delegate-not-a-member
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                delegate-not-a-member:
+                  value:
+                    type: urn:rechain-dao:problem:delegate-not-a-member
+                    title: A delegate is not a member of the space
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: delegate-not-a-member
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: My current delegations in a space
+      tags:
+      - delegations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Delegations"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/delegations/{delegateId}:
+    delete:
+      summary: Take back my weight from a delegate
+      description: The change affects votes that start later. Repeating it changes
+        nothing.
+      tags:
+      - delegations
+      parameters:
+      - name: delegateId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: Taken back
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/invitation-lists:
+    post:
+      summary: Invite many people at once
+      description: "For owners, and for admins if they may give each of the roles.\
+        \ Takes up to 5,000 lines. If one line is not valid, no invitation is sent.\
+        \ The first line names the columns: one of userId, handle and email, and optionally\
+        \ role, weight and message. Other columns are named in the response and otherwise\
+        \ ignored. The table can have commas, semicolons or tabs, and be in UTF-8,\
+        \ UTF-16 or Windows-1252, as spreadsheets save it. A list that is sent again\
+        \ invites only those who are new in it."
+      tags:
+      - invitations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          text/csv:
+            example: |
+              email,role,weight
+              ada@example.org,AUTHOR,1
+              charles@example.org,,
+            schema:
+              type: string
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/InvitationList"
+        "400":
+          description: "malformed-request: each error names its line"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "space-closed, space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: "payload-too-large: more lines than a table may have"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many mails today"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/invitations:
+    get:
+      summary: "The invitations of a space, newest first"
+      description: For owners and admins. Also tells how many there are in each state.
+      tags:
+      - invitations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - description: Only invitations in this state
+        schema:
+          $ref: "#/components/schemas/InvitationState"
+        name: state
+        in: query
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageInvitationView"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: "Invite a person, or make an open link"
+      description: "For owners and admins. Admins can only offer the roles MODERATOR,\
+        \ AUTHOR and MEMBER. The person becomes a member by accepting, in the app\
+        \ or by the link in the mail about it. Accounts without a confirmed address\
+        \ get no mail. An invitation with another role or weight replaces the pending\
+        \ one."
+      tags:
+      - invitations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/InviteRequest"
+        required: true
+      responses:
+        "201":
+          description: Invited
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+        "200":
+          description: The same invitation is pending already; nothing was sent
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: my role does not allow this"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such user"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "already-member, user-banned, space-closed, space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                already-member:
+                  value:
+                    type: urn:rechain-dao:problem:already-member
+                    title: The person is a member of the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: already-member
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                user-banned:
+                  value:
+                    type: urn:rechain-dao:problem:user-banned
+                    title: The person is banned from the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: user-banned
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many mails today"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/invitations/resend:
+    post:
+      summary: Send all pending invitations again
+      description: "For owners, and for admins as far as they may offer the roles.\
+        \ Those that were sent in the last ten minutes are left out, and so are open\
+        \ links. Sends up to 5,000, and no more than the space may send in a day.\
+        \ Repeat the request until the response says 0."
+      tags:
+      - invitations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ResentInvitations"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: space-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: the space may send no more today"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/invitations/{invitationId}:
+    delete:
+      summary: Revoke an invitation
+      description: For owners and admins. Revoking it again changes nothing.
+      tags:
+      - invitations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: invitationId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Revoked
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: my role does not allow this"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such invitation"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "invitation-closed: it was answered"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invitation-closed:
+                  value:
+                    type: urn:rechain-dao:problem:invitation-closed
+                    title: The invitation cannot be accepted any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/invitations/{invitationId}/resend:
+    post:
+      summary: Send an invitation again
+      description: "For owners and admins. It can be accepted as long as after it\
+        \ was first sent, also if it has expired meanwhile. Links in earlier mails\
+        \ stop working."
+      tags:
+      - invitations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: invitationId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: Sent again
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: my role does not allow this"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such invitation"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "invitation-closed: it was answered or revoked; space-closed;\
+            \ space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invitation-closed:
+                  value:
+                    type: urn:rechain-dao:problem:invitation-closed
+                    title: The invitation cannot be accepted any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: it was sent a few minutes ago"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/join:
+    post:
+      summary: Join a space
+      description: "I become a member with weight 1, or with the role and weight of\
+        \ my invitation. Who had weight 0 before gets 0 again. Joining again changes\
+        \ nothing."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      responses:
+        "201":
+          description: Joined
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "200":
+          description: I was a member already
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see. The owners of a private\
+            \ space add its members"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "joining-by-request, joining-by-invitation, user-banned: the\
+            \ space does not let everyone join; space-closed, space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                joining-by-request:
+                  value:
+                    type: urn:rechain-dao:problem:joining-by-request
+                    title: The owners and admins of the space decide who joins
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: joining-by-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                joining-by-invitation:
+                  value:
+                    type: urn:rechain-dao:problem:joining-by-invitation
+                    title: Joining the space needs an invitation
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: joining-by-invitation
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                user-banned:
+                  value:
+                    type: urn:rechain-dao:problem:user-banned
+                    title: The person is banned from the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: user-banned
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/join-requests:
+    get:
+      summary: "Who waits to join a space, oldest first"
+      description: For owners and admins.
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageJoinRequestView"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Ask to join a space
+      description: "For spaces whose joining is REQUEST, and for people who were removed\
+        \ from an open one. Its owners and admins decide. Asking again changes nothing."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AskRequest"
+        required: true
+      responses:
+        "201":
+          description: Asked
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/JoinRequest"
+        "200":
+          description: My earlier request waits for a decision
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/JoinRequest"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "already-member, user-banned, joining-by-invitation, space-closed,\
+            \ or state-conflict: everyone can join at once"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                already-member:
+                  value:
+                    type: urn:rechain-dao:problem:already-member
+                    title: The person is a member of the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: already-member
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                user-banned:
+                  value:
+                    type: urn:rechain-dao:problem:user-banned
+                    title: The person is banned from the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: user-banned
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                joining-by-invitation:
+                  value:
+                    type: urn:rechain-dao:problem:joining-by-invitation
+                    title: Joining the space needs an invitation
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: joining-by-invitation
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/join-requests/me:
+    delete:
+      summary: Withdraw my request to join
+      description: Withdrawing it again changes nothing.
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: Withdrawn
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/join-requests/{userId}/admit:
+    post:
+      summary: Admit a person who has asked to join
+      description: "For owners and admins. Admins can only give the roles MODERATOR,\
+        \ AUTHOR and MEMBER."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AdmitRequest"
+        required: true
+      responses:
+        "201":
+          description: Admitted
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "200":
+          description: The person was admitted before; their role and weight stay
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: my role does not allow this"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such request"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "space-closed, space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/join-requests/{userId}/refuse:
+    post:
+      summary: Refuse a person who has asked to join
+      description: "For owners and admins. The person can ask again. To prevent it,\
+        \ ban them."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Refused
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such request"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/leave:
+    post:
+      summary: Leave a space
+      description: My weight is 0 from now on. Leaving again changes nothing.
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: Left
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "last-owner: name another owner first"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                last-owner:
+                  value:
+                    type: urn:rechain-dao:problem:last-owner
+                    title: A space needs at least one owner
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: last-owner
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/members:
+    get:
+      summary: "The members of a space, by id"
+      description: "With q, only those whose name or handle contains it."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - description: A part of the name or handle. Case and accents do not matter.
+        name: q
+        in: query
+        schema:
+          type: string
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageMemberView"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/spaces/{idOrSlug}/members/export:
+    get:
+      summary: "All members of a space as a table, for spreadsheets"
+      description: "With roles, weights, and since when they are members, sorted by\
+        \ id. Owners and admins also get the addresses that members have confirmed.\
+        \ The CSV can be changed and sent to /spaces/{idOrSlug}/weights. The SHA-256\
+        \ of the file follows it in the trailer Repr-Digest. In CSV, an apostrophe\
+        \ is put before text that a spreadsheet would calculate."
+      operationId: exportMembers
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - schema:
+          type: string
+          enum:
+          - csv
+          - xlsx
+          default: csv
+        name: format
+        in: query
+      responses:
+        "200":
+          description: The file
+          content:
+            text/csv:
+              schema:
+                type: string
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        "400":
+          description: "malformed-request: format"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/spaces/{idOrSlug}/members/export/checksum:
+    get:
+      summary: The SHA-256 of the exported members
+      description: "A line for `sha256sum --check`. It stays the same until a member\
+        \ changes. Owners and admins get another one than other callers, because their\
+        \ file has addresses."
+      operationId: membersChecksum
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - schema:
+          type: string
+          enum:
+          - csv
+          - xlsx
+          default: csv
+        name: format
+        in: query
+      responses:
+        "200":
+          description: The checksum and the name of the file
+          content:
+            text/plain:
+              schema:
+                type: string
+        "400":
+          description: "malformed-request: format"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/spaces/{idOrSlug}/members/{userId}:
+    put:
+      summary: Set the role and weight of a member
+      description: "For owners and admins. Admins can only give and change the roles\
+        \ MODERATOR, AUTHOR and MEMBER, and not their own. A user who never was a\
+        \ member becomes one. One who has left, was removed or has declined an invitation\
+        \ gets an invitation instead. The weight counts from now on."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PutMemberRequest"
+        required: true
+      responses:
+        "200":
+          description: Changed
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "201":
+          description: Added
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "202":
+          description: "Invited: the user becomes a member by accepting"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: my role does not allow this"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such user"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "last-owner: name another owner first; user-banned: lift the\
+            \ ban first; space-closed; space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                last-owner:
+                  value:
+                    type: urn:rechain-dao:problem:last-owner
+                    title: A space needs at least one owner
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: last-owner
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                user-banned:
+                  value:
+                    type: urn:rechain-dao:problem:user-banned
+                    title: The person is banned from the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: user-banned
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    delete:
+      summary: Remove a member
+      description: "For owners, and for admins if the member is a MODERATOR, AUTHOR\
+        \ or MEMBER. The weight is 0 from now on. The person is told the reason, and\
+        \ comes back only by an invitation or a request that is admitted. Removing\
+        \ them again changes nothing."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RemovalRequest"
+        required: true
+      responses:
+        "204":
+          description: Removed
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: my role does not allow this, or it is me. To go,\
+            \ leave"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such member"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "last-owner: name another owner first"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                last-owner:
+                  value:
+                    type: urn:rechain-dao:problem:last-owner
+                    title: A space needs at least one owner
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: last-owner
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/power/{userId}:
+    get:
+      summary: "The weight of a member in a space, and its reasons"
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - description: An instant in the past. By default it is now
+        example: 2026-02-28T12:00:00Z
+        name: at
+        in: query
+        schema:
+          type: string
+      - name: explain
+        in: query
+        schema:
+          type: boolean
+      - description: "The proposal that the weight is for. Delegations for this proposal\
+          \ alone count too. Give its labels as topic, otherwise delegations for a\
+          \ topic do not count"
+        name: proposalId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - description: "A label of the proposal that the weight is for. Repeat the parameter\
+          \ for each label, in the order of the proposal: the first label with a delegation\
+          \ counts. Labels must be given even if proposalId is, because another service\
+          \ stores them"
+        name: topic
+        in: query
+        schema:
+          type: array
+          maxItems: 10
+          items:
+            type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Power"
+        "400":
+          description: "malformed-request: the time cannot be read or has not passed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/spaces/{idOrSlug}/settings:
+    get:
+      summary: The governance settings of a space
+      description: Older versions can still be read. The ETag names the version.
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: version
+        in: query
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpaceSettingsVersion"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see, or no such version"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    put:
+      summary: Change the governance settings of a space
+      description: "For its owners and admins, unless only proposals may change the\
+        \ settings. Published proposals keep the settings that were valid at that\
+        \ time."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SpaceSettings"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpaceSettingsVersion"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "settings-by-proposal-only, or settings-unusable: no member\
+            \ could publish a proposal with them"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                settings-by-proposal-only:
+                  value:
+                    type: urn:rechain-dao:problem:settings-by-proposal-only
+                    title: Only a proposal can change the settings of the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: settings-by-proposal-only
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                settings-unusable:
+                  value:
+                    type: urn:rechain-dao:problem:settings-unusable
+                    title: No member could publish a proposal with these settings
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: settings-unusable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: the settings have changed since they\
+            \ were read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "428":
+          description: "precondition-required: send If-Match"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-required:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-required
+                    title: The request must say which version it changes
+                    status: 428
+                    detail: Explains what is wrong with this request.
+                    code: precondition-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/weights:
+    post:
+      summary: Set many weights at once
+      description: "For owners, and for admins if they may set each of the weights.\
+        \ Takes up to 50,000 lines. If one line is not valid, nothing is imported.\
+        \ The first line of CSV names the columns: weight, and one of userId, handle\
+        \ and email. Other columns are ignored. JSON is an array of objects with the\
+        \ same names. Every line must name a member, and an address counts only if\
+        \ the member has confirmed it. CSV can have commas, semicolons or tabs, and\
+        \ be in UTF-8, UTF-16 or Windows-1252, as spreadsheets save it. Its type can\
+        \ also be text/plain, text/tab-separated-values or application/vnd.ms-excel."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          text/csv:
+            example: |
+              handle,weight
+              ada,250
+              charles,100
+            schema:
+              type: string
+          application/json:
+            schema:
+              type: array
+              maxItems: 50000
+              items:
+                $ref: "#/components/schemas/WeightItem"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WeightImport"
+        "400":
+          description: "malformed-request: each error names its line"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only owners and admins may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: "payload-too-large: more lines than an import may have"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: idempotency-key-reused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users:
+    get:
+      summary: Find people by handle or by ids
+      description: Send either handle or up to 100 times id. People who are not found
+        are left out of the list.
+      tags:
+      - users
+      parameters:
+      - description: "The whole handle, in any case"
+        example: ada
+        name: handle
+        in: query
+        schema:
+          type: string
+      - description: The id of an account. Repeat the parameter for each
+        name: id
+        in: query
+        schema:
+          type: array
+          maxItems: 100
+          items:
+            type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/People"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/users/me:
+    patch:
+      summary: Change my profile
+      tags:
+      - users
+      parameters:
+      - name: If-Match
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ProfileChange"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Account"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: the account was closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "412":
+          description: "precondition-failed: the profile has changed since it was\
+            \ read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-failed:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-failed
+                    title: The resource has changed since you read it
+                    status: 412
+                    detail: Explains what is wrong with this request.
+                    code: precondition-failed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "428":
+          description: "precondition-required: send If-Match"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                precondition-required:
+                  value:
+                    type: urn:rechain-dao:problem:precondition-required
+                    title: The request must say which version it changes
+                    status: 428
+                    detail: Explains what is wrong with this request.
+                    code: precondition-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: My profile
+      description: The ETag names its version. Send it as If-Match to change the profile.
+      tags:
+      - users
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Account"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: the account was closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    delete:
+      summary: Close my account
+      description: "This cannot be undone. Handle, name and address are replaced,\
+        \ all sessions end, and the weight in every space becomes 0 from now on. Ballots\
+        \ that were cast before still count."
+      tags:
+      - users
+      responses:
+        "204":
+          description: Closed
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: the account was closed before"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "last-owner: hand over your spaces first"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                last-owner:
+                  value:
+                    type: urn:rechain-dao:problem:last-owner
+                    title: A space needs at least one owner
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: last-owner
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/data:
+    get:
+      summary: All my data as one ZIP file
+      description: "JSON files with my account, memberships, proposals, comments,\
+        \ votes and notifications, and a text that explains them. If something cannot\
+        \ be read completely, the connection breaks and the file cannot be opened.\
+        \ Programs with a token of their own cannot download it."
+      operationId: downloadMyData
+      tags:
+      - users
+      responses:
+        "200":
+          description: The file
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: the token of a program"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: the account was closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: wait before the next one"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: a part of my data cannot be read at the moment"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/email:
+    put:
+      summary: Change my e-mail address
+      description: "The new address gets a link, and is yours once you have used it.\
+        \ Then both addresses get a mail. For seven days, a link in the mail to the\
+        \ old one takes the change back."
+      tags:
+      - users
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ChangeAddressRequest"
+        required: true
+      responses:
+        "202":
+          description: The link will be sent
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: wrong-password
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  value:
+                    type: urn:rechain-dao:problem:wrong-password
+                    title: The current password is wrong
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: wrong-password
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many failures or mails, or overload"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/email/confirmation:
+    post:
+      summary: Send me another mail to confirm my address
+      description: A new account gets the first mail by itself. The link in the last
+        mail is the one that works.
+      tags:
+      - users
+      responses:
+        "202":
+          description: The mail will be sent
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: the address is confirmed, or you have none"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: the address has got too many mails lately"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/identities:
+    get:
+      summary: "My identities at the provider, newest first"
+      description: "All of them are on one page: an account has at most ten."
+      tags:
+      - users
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageIdentityView"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Add an identity at the provider to my account
+      description: "From then on I can sign in with it. Begin at /auth/oidc/begin,\
+        \ sign in at the provider, and send the code and the state of the address\
+        \ that you come back to, with the cookie. Do not press the button on that\
+        \ page. Setting a forgotten password anew removes the identities that were\
+        \ added in this way."
+      tags:
+      - users
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LinkIdentityRequest"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Identity"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: "unauthenticated, identity-not-proved: the provider refuses\
+            \ the code"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                identity-not-proved:
+                  value:
+                    type: urn:rechain-dao:problem:identity-not-proved
+                    title: The provider has not proved who you are
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: identity-not-proved
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: wrong-password
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  value:
+                    type: urn:rechain-dao:problem:wrong-password
+                    title: The current password is wrong
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: wrong-password
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: there is no provider"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "identity-taken, state-conflict: you have too many identities"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                identity-taken:
+                  value:
+                    type: urn:rechain-dao:problem:identity-taken
+                    title: The identity belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: identity-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "410":
+          description: sign-in-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                sign-in-closed:
+                  value:
+                    type: urn:rechain-dao:problem:sign-in-closed
+                    title: "The sign-in was finished, has expired or began in another\
+                      \ browser"
+                    status: 410
+                    detail: Explains what is wrong with this request.
+                    code: sign-in-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many failures, or overload"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the provider does not answer"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/identities/{id}:
+    delete:
+      summary: Remove an identity at the provider from my account
+      tags:
+      - users
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Removed
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no identity of mine"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "last-sign-in-method: you could not sign in any more"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                last-sign-in-method:
+                  value:
+                    type: urn:rechain-dao:problem:last-sign-in-method
+                    title: You could not sign in any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: last-sign-in-method
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/invitations:
+    get:
+      summary: "The invitations that I can accept, newest first"
+      description: Those for my e-mail address are there once I have confirmed it.
+      tags:
+      - invitations
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOwnInvitationView"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/invitations/{invitationId}/accept:
+    post:
+      summary: Accept an invitation
+      description: I become a member with the role and weight of the invitation. Accepting
+        again changes nothing.
+      tags:
+      - invitations
+      parameters:
+      - name: invitationId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "201":
+          description: Joined
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "200":
+          description: I was a member already; my role and weight stay
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no invitation of mine"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "invitation-closed, user-banned, space-closed, space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invitation-closed:
+                  value:
+                    type: urn:rechain-dao:problem:invitation-closed
+                    title: The invitation cannot be accepted any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                user-banned:
+                  value:
+                    type: urn:rechain-dao:problem:user-banned
+                    title: The person is banned from the space
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: user-banned
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/invitations/{invitationId}/decline:
+    post:
+      summary: Decline an invitation
+      description: "After that, owners can invite me again but not simply add me.\
+        \ Declining again changes nothing."
+      tags:
+      - invitations
+      parameters:
+      - name: invitationId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Declined
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no invitation of mine"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: invitation-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invitation-closed:
+                  value:
+                    type: urn:rechain-dao:problem:invitation-closed
+                    title: The invitation cannot be accepted any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/spaces:
+    get:
+      summary: "My spaces, newest first"
+      description: "With my role and weight in each. Without a limit, a page has 100\
+        \ spaces, so that most people need one call."
+      tags:
+      - users
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOwnSpaceView"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/tokens:
+    get:
+      summary: "The tokens of my programs, newest first"
+      tags:
+      - users
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageProgramTokenView"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Create a token for a program
+      description: "The token is shown only in this response. The program exchanges\
+        \ it at /auth/token. If the response is lost, revoke the token and create\
+        \ another."
+      tags:
+      - users
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateTokenRequest"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NewProgramToken"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: wrong-password
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  value:
+                    type: urn:rechain-dao:problem:wrong-password
+                    title: The current password is wrong
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: wrong-password
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: too-many-program-tokens
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-program-tokens:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-program-tokens
+                    title: You have too many tokens for programs
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: too-many-program-tokens
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many failures, or overload"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/tokens/{id}:
+    delete:
+      summary: Revoke a token
+      description: The program loses its access within seconds.
+      tags:
+      - users
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "204":
+          description: Revoked
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no valid token of mine"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/{id}:
+    get:
+      summary: The public profile of a user
+      tags:
+      - users
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PublicAccount"
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+info:
+  title: "REChain DAO: users and spaces"
+  version: "1"
+  description: "Accounts, sign-in, spaces, members and their voting weights. A query\
+    \ parameter that a route does not know, and a filter without a value, are refused\
+    \ with 400."

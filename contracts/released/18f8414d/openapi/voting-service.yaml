@@ -1,0 +1,3926 @@
+---
+openapi: 3.1.0
+components:
+  schemas:
+    WholeNumber:
+      type: string
+      examples:
+      - "1250"
+      pattern: "^(0|[1-9][0-9]*)$"
+      description: "A whole number, as a string because it may have more digits than\
+        \ a JSON number holds"
+    ExactNumber:
+      type: string
+      examples:
+      - "1250"
+      - 521/84
+      pattern: "^(0|[1-9][0-9]*)(/[1-9][0-9]*)?$"
+      description: "A whole number or a fraction, as a string"
+    DecimalNumber:
+      type: string
+      examples:
+      - "6.25"
+      pattern: "^(0|[1-9][0-9]*)([.][0-9]+)?$"
+      description: "A decimal number, as a string"
+    Sha256:
+      type: string
+      pattern: "^[0-9a-f]{64}$"
+      description: A SHA-256 in lower-case hexadecimal digits
+    Choice:
+      description: "What a ballot says, in the form of the proposal's voting system.\
+        \ Options go by their numbers, from 1."
+      anyOf:
+      - $ref: "#/components/schemas/OneOption"
+      - $ref: "#/components/schemas/ApprovedOptions"
+      - $ref: "#/components/schemas/Ranking"
+      - $ref: "#/components/schemas/Points"
+    OneOption:
+      type: integer
+      examples:
+      - 1
+      description: "basic and optimistic: 1 for, 2 against, 3 abstain, and with a\
+        \ veto 4 against with veto. single-choice: any option."
+      minimum: 1
+    ApprovedOptions:
+      type: array
+      examples:
+      - - 1
+        - 3
+      items:
+        type: integer
+        minimum: 1
+      description: "approval and budget: every option that the voter approves of"
+    Ranking:
+      type: array
+      examples:
+      - - 2
+        - 1
+        - 3
+      - - - 1
+          - 2
+        - 3
+      - - 2
+        - []
+        - 1
+      items:
+        anyOf:
+        - type: integer
+          minimum: 1
+        - type: array
+          items:
+            type: integer
+            minimum: 1
+      description: "ranked-choice, stv, borda, copeland and schulze: the best rank\
+        \ first. A rank is an option, or a list where the rules let options share\
+        \ a rank or let a rank be empty."
+    Points:
+      type: object
+      examples:
+      - "1": 3
+        "2": 1
+      additionalProperties:
+        type: number
+        minimum: 0
+      description: "weighted, quadratic and score: points by option. Ballots are shown\
+        \ with whole numbers in the same proportion."
+    VoteState:
+      type: string
+      enum:
+      - PENDING
+      - ACTIVE
+      - TALLYING
+      - HELD
+      - CANCELED
+      - SUCCEEDED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - VETOED
+      - SURVEY_DONE
+      description: "Where the vote stands, or its outcome once that is certified.\
+        \ HELD is a recount that disagreed."
+    Outcome:
+      type: string
+      enum:
+      - SUCCEEDED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - VETOED
+      - SURVEY_DONE
+      description: How the vote ended
+    ResultDocument:
+      type: object
+      required:
+      - proposalId
+      - spaceId
+      - startsAt
+      - endsAt
+      - scheduledEndsAt
+      - system
+      - rulesHash
+      - electorateRoot
+      - eligible
+      - cast
+      - scores
+      - quorum
+      - winners
+      - tied
+      - outcome
+      description: "The certified result. resultHash is the SHA-256 of its canonical\
+        \ form (RFC 8785). How a system came to its scores stands in rounds, pairs,\
+        \ paths, dropped or spending."
+      properties:
+        proposalId:
+          type: string
+          format: uuid
+        spaceId:
+          type: string
+          format: uuid
+        startsAt:
+          type: string
+          format: date-time
+        endsAt:
+          type: string
+          format: date-time
+          description: When voting ended
+        scheduledEndsAt:
+          type: string
+          format: date-time
+          description: When it was to end as it was published
+        system:
+          type: string
+          enum:
+          - basic
+          - optimistic
+          - single-choice
+          - approval
+          - weighted
+          - quadratic
+          - score
+          - borda
+          - ranked-choice
+          - stv
+          - copeland
+          - schulze
+          - budget
+        rulesHash:
+          $ref: "#/components/schemas/Sha256"
+        electorateRoot:
+          type:
+          - string
+          - "null"
+          pattern: "^[0-9a-f]{64}$"
+          description: The merkleRoot of the electorate
+        eligible:
+          type: object
+          required:
+          - weight
+          - voters
+          description: All who could have voted
+          properties:
+            weight:
+              $ref: "#/components/schemas/WholeNumber"
+            voters:
+              $ref: "#/components/schemas/WholeNumber"
+        cast:
+          type: object
+          required:
+          - weight
+          - ballots
+          properties:
+            weight:
+              $ref: "#/components/schemas/WholeNumber"
+            ballots:
+              $ref: "#/components/schemas/WholeNumber"
+        scores:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - label
+            - score
+            properties:
+              choice:
+                type: integer
+              label:
+                type: string
+              score:
+                $ref: "#/components/schemas/DecimalNumber"
+              exact:
+                $ref: "#/components/schemas/ExactNumber"
+                description: Where the score is a fraction
+          description: "What each option came to, in the options' order"
+        quota:
+          $ref: "#/components/schemas/ExactNumber"
+          description: "stv: the weight that wins a seat"
+        rounds:
+          type: array
+          items:
+            type: object
+            required:
+            - standing
+            - continuing
+            - inactive
+            - eliminated
+            - elected
+            properties:
+              standing:
+                type: array
+                items:
+                  type: object
+                  required:
+                  - choice
+                  - weight
+                  properties:
+                    choice:
+                      type: integer
+                    weight:
+                      $ref: "#/components/schemas/ExactNumber"
+                description: The options that are in
+              continuing:
+                $ref: "#/components/schemas/ExactNumber"
+                description: The weight of the ballots that count
+              inactive:
+                type: object
+                required:
+                - exhausted
+                - overvoted
+                - repeated
+                - skipped
+                description: "The weight of those that do not any more, by what ended\
+                  \ it"
+                properties:
+                  exhausted:
+                    $ref: "#/components/schemas/ExactNumber"
+                  overvoted:
+                    $ref: "#/components/schemas/ExactNumber"
+                  repeated:
+                    $ref: "#/components/schemas/ExactNumber"
+                  skipped:
+                    $ref: "#/components/schemas/ExactNumber"
+              eliminated:
+                type: array
+                items:
+                  type: integer
+              elected:
+                type: array
+                items:
+                  type: integer
+              transfer:
+                type: object
+                required:
+                - choice
+                - surplus
+                - share
+                description: What is handed on of a winner's ballots
+                properties:
+                  choice:
+                    type: integer
+                  surplus:
+                    $ref: "#/components/schemas/ExactNumber"
+                  share:
+                    $ref: "#/components/schemas/ExactNumber"
+              tieBreak:
+                $ref: "#/components/schemas/TieBreak"
+          description: "ranked-choice and stv: who won or left, round by round"
+        pairs:
+          type: array
+          items:
+            type: array
+            items:
+              $ref: "#/components/schemas/WholeNumber"
+          description: "copeland and schulze: the weight that ranks an option (row)\
+            \ above another (column)"
+        paths:
+          type: array
+          items:
+            type: array
+            items:
+              $ref: "#/components/schemas/ExactNumber"
+          description: "schulze: the strength of the strongest path from an option\
+            \ (row) to another (column)"
+        dropped:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - by
+            properties:
+              choice:
+                type: integer
+              by:
+                $ref: "#/components/schemas/Hurdle"
+          description: "schulze: options that did not stand up to the default option"
+        spending:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - support
+            - cost
+            - left
+            - answer
+            properties:
+              choice:
+                type: integer
+              support:
+                $ref: "#/components/schemas/ExactNumber"
+              cost:
+                $ref: "#/components/schemas/WholeNumber"
+              left:
+                $ref: "#/components/schemas/WholeNumber"
+                description: What there was to spend
+              answer:
+                $ref: "#/components/schemas/Funding"
+              tieBreak:
+                $ref: "#/components/schemas/TieBreak"
+          description: "budget: the options in the order in which they were offered\
+            \ it"
+        quorum:
+          $ref: "#/components/schemas/ResultBar"
+        approval:
+          $ref: "#/components/schemas/ResultBar"
+        minimumApproval:
+          $ref: "#/components/schemas/ResultBar"
+        veto:
+          $ref: "#/components/schemas/ResultBar"
+        winners:
+          type: array
+          items:
+            type: integer
+          description: "The options that carried, the first first"
+        tied:
+          type: array
+          items:
+            type: integer
+          description: Options that share the lead or the last places
+        drawn:
+          type: integer
+          description: "The one of them that the published seed took, or the first\
+            \ of several"
+        outcome:
+          $ref: "#/components/schemas/Outcome"
+    ResultBar:
+      type: object
+      required:
+      - base
+      - measured
+      - whole
+      - numerator
+      - denominator
+      - left
+      - comparison
+      - right
+      - holds
+      description: "A bar that the rules set. left is measured × denominator, right\
+        \ is whole × numerator; both are multiplied until they are whole. holds tells\
+        \ whether left is more than right (GT), or at least as much (GE)."
+      properties:
+        base:
+          $ref: "#/components/schemas/Measure"
+        measured:
+          $ref: "#/components/schemas/ExactNumber"
+        whole:
+          $ref: "#/components/schemas/WholeNumber"
+        numerator:
+          $ref: "#/components/schemas/WholeNumber"
+        denominator:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        comparison:
+          $ref: "#/components/schemas/Comparison"
+        right:
+          $ref: "#/components/schemas/WholeNumber"
+        holds:
+          type: boolean
+    Measure:
+      type: string
+      enum:
+      - CAST
+      - FOR
+      - AGAINST
+      - FOR_ABSTAIN
+      - FOR_AGAINST
+      - ELIGIBLE
+      - TURNOUT
+      description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
+        \ for or against, all that is eligible; or the number of voters (TURNOUT)"
+    Comparison:
+      type: string
+      enum:
+      - GT
+      - GE
+      description: "GT for more than, GE for at least"
+    Hurdle:
+      type: string
+      enum:
+      - QUORUM
+      - MAJORITY
+      description: What the default option kept an option from
+    Funding:
+      type: string
+      enum:
+      - FUNDED
+      - TOO_DEAR
+      - AFTER_THE_END
+      - NOT_APPROVED
+      description: "What became of an option at its turn: funded; it costs more than\
+        \ is left; one before it did, which was the end; too few approve of it"
+    TieBreak:
+      type: string
+      enum:
+      - LISTED
+      - REVERSED
+      - EARLIER_ROUNDS
+      - SEEDED
+      description: "What picked one of several level options: the order of the list,\
+        \ from its beginning or its end, the latest round in which they differed,\
+        \ or the published seed"
+    Steps:
+      type: array
+      items:
+        anyOf:
+        - $ref: "#/components/schemas/TurnoutStep"
+        - $ref: "#/components/schemas/ScoreStep"
+        - $ref: "#/components/schemas/QuotaStep"
+        - $ref: "#/components/schemas/RoundStep"
+        - $ref: "#/components/schemas/PairStep"
+        - $ref: "#/components/schemas/DroppedStep"
+        - $ref: "#/components/schemas/OfferStep"
+        - $ref: "#/components/schemas/BarStep"
+        - $ref: "#/components/schemas/ReasonStep"
+        - $ref: "#/components/schemas/OutcomeStep"
+      description: "With explain=true: the arithmetic step by step. Each step has\
+        \ a code, and the numbers and names of its sentence."
+    NamedOption:
+      type: object
+      required:
+      - choice
+      - label
+      properties:
+        choice:
+          type: integer
+          description: "Its number, from 1"
+        label:
+          type: string
+    TurnoutStep:
+      type: object
+      required:
+      - code
+      - text
+      - ballots
+      - weight
+      - eligibleVoters
+      - eligibleWeight
+      description: "How many voted, and how many could have"
+      properties:
+        code:
+          type: string
+          enum:
+          - TURNOUT
+        text:
+          type: string
+        ballots:
+          $ref: "#/components/schemas/WholeNumber"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        eligibleVoters:
+          $ref: "#/components/schemas/WholeNumber"
+        eligibleWeight:
+          $ref: "#/components/schemas/WholeNumber"
+    ScoreStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - score
+      description: What an option came to
+      properties:
+        code:
+          type: string
+          enum:
+          - SCORE
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        score:
+          $ref: "#/components/schemas/DecimalNumber"
+    QuotaStep:
+      type: object
+      required:
+      - code
+      - text
+      - quota
+      description: The weight that wins a seat
+      properties:
+        code:
+          type: string
+          enum:
+          - QUOTA
+        text:
+          type: string
+        quota:
+          $ref: "#/components/schemas/ExactNumber"
+    RoundStep:
+      type: object
+      required:
+      - code
+      - text
+      - round
+      - standing
+      - continuing
+      - exhausted
+      - overvoted
+      - repeated
+      - skipped
+      - elected
+      - transfer
+      - eliminated
+      - tieBreak
+      description: A round in which options win or leave
+      properties:
+        code:
+          type: string
+          enum:
+          - ROUND
+        text:
+          type: string
+        round:
+          type: integer
+          description: "Its number, from 1"
+        standing:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - label
+            - weight
+            properties:
+              choice:
+                type: integer
+              label:
+                type: string
+              weight:
+                $ref: "#/components/schemas/ExactNumber"
+          description: The options that are in
+        continuing:
+          $ref: "#/components/schemas/ExactNumber"
+        exhausted:
+          $ref: "#/components/schemas/ExactNumber"
+        overvoted:
+          $ref: "#/components/schemas/ExactNumber"
+        repeated:
+          $ref: "#/components/schemas/ExactNumber"
+        skipped:
+          $ref: "#/components/schemas/ExactNumber"
+        elected:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
+        transfer:
+          type:
+          - object
+          - "null"
+          required:
+          - choice
+          - label
+          - share
+          description: What share of each ballot of a winner is handed on
+          properties:
+            choice:
+              type: integer
+            label:
+              type: string
+            share:
+              $ref: "#/components/schemas/ExactNumber"
+        eliminated:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
+        tieBreak:
+          anyOf:
+          - $ref: "#/components/schemas/TieBreak"
+          - type: "null"
+    PairStep:
+      type: object
+      required:
+      - code
+      - text
+      - first
+      - second
+      description: Two options compared with each other
+      properties:
+        code:
+          type: string
+          enum:
+          - PAIR
+        text:
+          type: string
+        first:
+          $ref: "#/components/schemas/PairSide"
+        second:
+          $ref: "#/components/schemas/PairSide"
+    PairSide:
+      type: object
+      required:
+      - choice
+      - label
+      - weight
+      properties:
+        choice:
+          type: integer
+        label:
+          type: string
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        path:
+          $ref: "#/components/schemas/ExactNumber"
+    DroppedStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - by
+      description: An option that did not stand up to the default option
+      properties:
+        code:
+          type: string
+          enum:
+          - DROPPED
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        by:
+          $ref: "#/components/schemas/Hurdle"
+    OfferStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - support
+      - cost
+      - left
+      - answer
+      - tieBreak
+      description: An option's turn at the budget
+      properties:
+        code:
+          type: string
+          enum:
+          - OFFER
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        support:
+          $ref: "#/components/schemas/ExactNumber"
+        cost:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        answer:
+          $ref: "#/components/schemas/Funding"
+        tieBreak:
+          anyOf:
+          - $ref: "#/components/schemas/TieBreak"
+          - type: "null"
+    BarStep:
+      type: object
+      required:
+      - code
+      - text
+      - base
+      - measured
+      - denominator
+      - left
+      - comparison
+      - whole
+      - numerator
+      - right
+      - holds
+      description: "A bar that the rules set, with the numbers of ResultBar"
+      properties:
+        code:
+          type: string
+          enum:
+          - QUORUM
+          - VETO
+          - APPROVAL
+          - MINIMUM_APPROVAL
+        text:
+          type: string
+        base:
+          $ref: "#/components/schemas/Measure"
+        measured:
+          $ref: "#/components/schemas/ExactNumber"
+        denominator:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        comparison:
+          $ref: "#/components/schemas/Comparison"
+        whole:
+          $ref: "#/components/schemas/WholeNumber"
+        numerator:
+          $ref: "#/components/schemas/WholeNumber"
+        right:
+          $ref: "#/components/schemas/WholeNumber"
+        holds:
+          type: boolean
+    ReasonStep:
+      type: object
+      required:
+      - code
+      - text
+      - options
+      description: "What decided the vote, and the options that its sentence names"
+      properties:
+        code:
+          type: string
+          enum:
+          - DRAWN
+          - SURVEY
+          - QUORUM_MISSED
+          - OBJECTION_REACHED
+          - OBJECTION_MISSED
+          - VETO_REACHED
+          - LEVEL
+          - LEVEL_DEFEATED
+          - NO_SUPPORT
+          - APPROVAL_REACHED
+          - APPROVAL_MISSED
+          - MINIMUM_APPROVAL_MISSED
+          - DEFAULT_OPTION_AHEAD
+          - AHEAD
+          - SEATS_WON
+          - SEATS_OPEN
+          - BUDGET_GRANTED
+          - BUDGET_UNUSED
+        text:
+          type: string
+        options:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
+    OutcomeStep:
+      type: object
+      required:
+      - code
+      - text
+      - outcome
+      description: How the vote ended
+      properties:
+        code:
+          type: string
+          enum:
+          - OUTCOME
+        text:
+          type: string
+        outcome:
+          $ref: "#/components/schemas/Outcome"
+    BallotPreview:
+      type: object
+      required:
+      - choice
+      - outcome
+      properties:
+        choice:
+          $ref: "#/components/schemas/Choice"
+        outcome:
+          type: string
+          enum:
+          - FIRST
+          - REPLACE
+          - REPEAT
+          - NOT_ELIGIBLE
+          - NO_WEIGHT_LEFT
+          - ALREADY_VOTED
+          - NOT_OPEN
+          description: "FIRST, REPLACE or REPEAT if the ballot would be accepted;\
+            \ otherwise the reason why not"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The weight that it would have; only if it would be accepted
+        replaces:
+          type: integer
+          format: int32
+          description: "The revision that it would replace, or that cannot be replaced"
+        state:
+          $ref: "#/components/schemas/VoteState"
+    BallotRequest:
+      type: object
+      required:
+      - choice
+      properties:
+        choice:
+          $ref: "#/components/schemas/Choice"
+        reason:
+          type:
+          - string
+          - "null"
+          examples:
+          - The benches are needed first.
+          maxLength: 5000
+          description: Why; public with the ballot
+    Bar:
+      type: object
+      required:
+      - base
+      - comparison
+      - measured
+      - left
+      - right
+      - reached
+      properties:
+        base:
+          $ref: "#/components/schemas/Measure"
+        comparison:
+          $ref: "#/components/schemas/Comparison"
+        measured:
+          $ref: "#/components/schemas/ExactNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+          description: "The measured value, multiplied until it is whole"
+        right:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The required value on the same scale
+        reached:
+          type: boolean
+    DecidedBy:
+      type: string
+      enum:
+      - SURVEY
+      - QUORUM
+      - OBJECTION
+      - NO_OBJECTION
+      - VETO
+      - TIE
+      - DRAW
+      - NO_SUPPORT
+      - APPROVAL
+      - MINIMUM_APPROVAL
+      - DEFAULT_OPTION
+      - LEAD
+      - SEATS
+      - BUDGET
+    Electorate:
+      type: object
+      required:
+      - proposalId
+      - at
+      - state
+      - voters
+      - totalWeight
+      - merkleRoot
+      - readyAt
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        at:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: Members and weights are those of this instant
+        state:
+          type: string
+          enum:
+          - WAITING
+          - READY
+        voters:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: "The number of voters, including delegates without own weight"
+        totalWeight:
+          description: The sum of all own weights
+          anyOf:
+          - $ref: "#/components/schemas/WholeNumber"
+          - type: "null"
+        merkleRoot:
+          description: "RFC 6962 root over the voters' leafHash, sorted by user id"
+          anyOf:
+          - $ref: "#/components/schemas/Sha256"
+          - type: "null"
+        readyAt:
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        ready:
+          type: boolean
+    Flow:
+      type: object
+      required:
+      - number
+      - ownerId
+      - amount
+      - path
+      - overriddenBy
+      properties:
+        number:
+          type: integer
+          format: int32
+          description: Its number in the electorate; sourcesRoot hashes the flows
+            in this order
+        ownerId:
+          $ref: "#/components/schemas/UUID"
+        amount:
+          $ref: "#/components/schemas/WholeNumber"
+        path:
+          type: array
+          items:
+            $ref: "#/components/schemas/FlowHop"
+          description: The delegates that it passes through; the last one may vote
+            with it
+        overriddenBy:
+          description: "The voter on its path who took it back by voting; null if\
+            \ there is none, and while the vote is hidden"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+    FlowHop:
+      type: object
+      required:
+      - delegateId
+      - scope
+      - basisPoints
+      properties:
+        delegateId:
+          $ref: "#/components/schemas/UUID"
+        scope:
+          type: string
+          examples:
+          - TOPIC:parks
+          description: "What the delegation is for: EVERYWHERE, SPACE, TOPIC: and\
+            \ a label, or PROPOSAL: and an id"
+        basisPoints:
+          type: integer
+          format: int32
+          description: "The part that was delegated, in hundredths of a percent"
+    Instant:
+      type: string
+      format: date-time
+      examples:
+      - 2022-03-10T16:15:50Z
+    MyBallot:
+      type: object
+      required:
+      - proposalId
+      - voterId
+      - revision
+      - choice
+      - reason
+      - weight
+      - castWeight
+      - ballotHash
+      - castAt
+      - receipt
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        voterId:
+          $ref: "#/components/schemas/UUID"
+        revision:
+          type: integer
+          format: int32
+          description: "Counts the voter's ballots on this proposal, from 1"
+        choice:
+          $ref: "#/components/schemas/Choice"
+        reason:
+          type:
+          - string
+          - "null"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The weight that it has now
+        castWeight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The weight that it had when it was cast; more than weight if
+            delegators have voted since
+        ballotHash:
+          $ref: "#/components/schemas/Sha256"
+          description: The SHA-256 of the ballot as it was recorded
+        castAt:
+          $ref: "#/components/schemas/Instant"
+        receipt:
+          $ref: "#/components/schemas/Receipt"
+          type: object
+    MyVote:
+      type: object
+      required:
+      - proposalId
+      - spaceId
+      - title
+      - choice
+      - choiceText
+      - firstCastAt
+      - state
+      - endsAt
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        title:
+          type:
+          - string
+          - "null"
+          description: The title of the proposal; null if it cannot be found at the
+            moment
+        choice:
+          $ref: "#/components/schemas/Choice"
+        choiceText:
+          type: string
+          examples:
+          - For
+          description: The choice in the words of the proposal
+        firstCastAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: When you first voted on it
+        state:
+          $ref: "#/components/schemas/VoteState"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+    PageFlow:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Flow"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageMyBallot:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/MyBallot"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageMyVote:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/MyVote"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PagePendingVote:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/PendingVote"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PagePublicBallot:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/PublicBallot"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PendingVote:
+      type: object
+      required:
+      - proposalId
+      - spaceId
+      - title
+      - startsAt
+      - endsAt
+      - weight
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        title:
+          type:
+          - string
+          - "null"
+          description: The title of the proposal; null if it cannot be found at the
+            moment
+        startsAt:
+          $ref: "#/components/schemas/Instant"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: The rules of the proposal may move it
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The weight that the ballot would have now
+    PublicBallot:
+      type: object
+      required:
+      - voterId
+      - revision
+      - choice
+      - reason
+      - weight
+      - castWeight
+      - ballotHash
+      - castAt
+      properties:
+        voterId:
+          $ref: "#/components/schemas/UUID"
+        revision:
+          type: integer
+          format: int32
+          description: "Counts the voter's ballots on this proposal, from 1"
+        choice:
+          $ref: "#/components/schemas/Choice"
+        reason:
+          type:
+          - string
+          - "null"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The weight that it has now
+        castWeight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The weight that it had when it was cast; more than weight if
+            delegators have voted since
+        ballotHash:
+          $ref: "#/components/schemas/Sha256"
+          description: The SHA-256 of the ballot as it was recorded
+        castAt:
+          $ref: "#/components/schemas/Instant"
+    Receipt:
+      type: object
+      required:
+      - proposalId
+      - voterId
+      - revision
+      - choice
+      - reasonHash
+      - weight
+      - rulesHash
+      - nonce
+      - castAt
+      - ballotHash
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        voterId:
+          $ref: "#/components/schemas/UUID"
+        revision:
+          type: integer
+          format: int32
+          description: "Counts the voter's ballots on this proposal, from 1"
+        choice:
+          $ref: "#/components/schemas/Choice"
+        reasonHash:
+          description: "Of the reason, where there is one"
+          anyOf:
+          - $ref: "#/components/schemas/Sha256"
+          - type: "null"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        rulesHash:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the proposal's frozen rules
+        nonce:
+          type: string
+          examples:
+          - 5f1c9be03a7d42f8a6c1de9470b2835e
+          description: "32 random hexadecimal digits, so that the choice cannot be\
+            \ guessed from the hash"
+        castAt:
+          $ref: "#/components/schemas/Instant"
+        ballotHash:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the receipt's other fields in canonical form (RFC 8785)
+    ResultView:
+      type: object
+      required:
+      - proposalId
+      - outcome
+      - decidedBy
+      - result
+      - resultHash
+      - certifiedAt
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        outcome:
+          $ref: "#/components/schemas/Outcome"
+        decidedBy:
+          $ref: "#/components/schemas/DecidedBy"
+        result:
+          $ref: "#/components/schemas/ResultDocument"
+        resultHash:
+          $ref: "#/components/schemas/Sha256"
+        certifiedAt:
+          $ref: "#/components/schemas/Instant"
+        explanation:
+          type: array
+          items:
+            type: string
+          description: "With explain=true: a sentence for each step of the arithmetic"
+        steps:
+          $ref: "#/components/schemas/Steps"
+    Score:
+      type: object
+      required:
+      - choice
+      - label
+      - score
+      - share
+      properties:
+        choice:
+          type: integer
+          format: int32
+          description: "The option's number, from 1"
+        label:
+          type: string
+        score:
+          $ref: "#/components/schemas/DecimalNumber"
+        share:
+          $ref: "#/components/schemas/DecimalNumber"
+          description: "The share of the weight cast, rounded to six decimals for\
+            \ display"
+    TallyView:
+      type: object
+      required:
+      - proposalId
+      - state
+      - endsAt
+      - asOf
+      - ballots
+      - weight
+      - scores
+      - quorum
+      - approval
+      - minimumApproval
+      - veto
+      - leading
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        state:
+          $ref: "#/components/schemas/VoteState"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: The current end; the rules may move it
+        asOf:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: Every ballot that was acknowledged by then is counted
+        ballots:
+          type: integer
+          format: int64
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The weight of all ballots
+        scores:
+          type: array
+          items:
+            $ref: "#/components/schemas/Score"
+        quorum:
+          $ref: "#/components/schemas/Bar"
+        approval:
+          anyOf:
+          - $ref: "#/components/schemas/Bar"
+          - type: "null"
+        minimumApproval:
+          anyOf:
+          - $ref: "#/components/schemas/Bar"
+          - type: "null"
+        veto:
+          anyOf:
+          - $ref: "#/components/schemas/Bar"
+          - type: "null"
+        leading:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: "The option with the highest score, if there is one"
+    UUID:
+      type: string
+      format: uuid
+      pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    VoterView:
+      type: object
+      required:
+      - proposalId
+      - userId
+      - ownWeight
+      - receivedWeight
+      - overriddenWeight
+      - weight
+      - leafHash
+      - sourcesRoot
+      - received
+      - given
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        userId:
+          $ref: "#/components/schemas/UUID"
+        ownWeight:
+          $ref: "#/components/schemas/WholeNumber"
+        receivedWeight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: "Delegated by others, as it was frozen"
+        overriddenWeight:
+          description: The part of receivedWeight that delegators have taken back
+            by voting in person; null while the vote is hidden
+          anyOf:
+          - $ref: "#/components/schemas/WholeNumber"
+          - type: "null"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: "The weight of the voter's ballot now; while the vote is hidden,\
+            \ the weight at the start"
+        leafHash:
+          $ref: "#/components/schemas/Sha256"
+          description: The entry's leaf under the electorate's merkleRoot
+        sourcesRoot:
+          description: RFC 6962 root over all received flows
+          anyOf:
+          - $ref: "#/components/schemas/Sha256"
+          - type: "null"
+        received:
+          type: array
+          items:
+            $ref: "#/components/schemas/Flow"
+          description: The first 100 received flows; all of them are under /received
+        given:
+          type: array
+          items:
+            $ref: "#/components/schemas/Flow"
+          description: "The flows of the voter's own weight to delegates, who vote\
+            \ with it unless the voter does"
+    Problem:
+      type: object
+      required:
+      - type
+      - title
+      - status
+      - detail
+      - code
+      additionalProperties: true
+      description: An error (RFC 9457); some have more fields
+      properties:
+        type:
+          type: string
+          description: "urn:rechain-dao:problem: and the code"
+        title:
+          type: string
+          description: The same for every occurrence
+        status:
+          type: integer
+          description: The HTTP status
+        detail:
+          type: string
+          description: "What is wrong with this request, for people"
+        code:
+          type: string
+          enum:
+          - already-voted
+          - bad-gateway
+          - forbidden
+          - gateway-timeout
+          - headers-too-large
+          - idempotency-key-reused
+          - internal-error
+          - invalid-ballot
+          - malformed-request
+          - method-not-allowed
+          - no-result
+          - no-weight-left
+          - not-acceptable
+          - not-eligible
+          - not-found
+          - payload-too-large
+          - precondition-failed
+          - precondition-required
+          - request-timeout
+          - result-not-ready
+          - result-sealed
+          - state-conflict
+          - too-many-requests
+          - unauthenticated
+          - unavailable
+          - unsupported-media-type
+          - uri-too-long
+          - withdrawal-not-allowed
+          description: "The stable code of the error, for programs"
+        traceId:
+          type: string
+          description: Finds the request in the logs
+        errors:
+          type: array
+          items:
+            type: object
+            required:
+            - field
+            - rule
+            - message
+            description: A rule that the request breaks
+            properties:
+              field:
+                type: string
+                description: "Where: a field, a parameter, a header, a line"
+              rule:
+                type: string
+                description: The stable name of the rule
+              message:
+                type: string
+                description: "What is wrong, for people"
+          description: The rules that the request breaks
+  securitySchemes:
+    accessToken:
+      description: The access token of a sign-in
+      type: http
+      scheme: bearer
+      bearerFormat: JWT
+tags:
+- name: votes
+paths:
+  /api/v1/proposals/{id}/ballot:
+    delete:
+      summary: Refuses to withdraw my ballot
+      description: No rules allow withdrawing a ballot yet. A ballot can be replaced.
+      operationId: withdrawBallot
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: withdrawal-not-allowed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                withdrawal-not-allowed:
+                  value:
+                    type: urn:rechain-dao:problem:withdrawal-not-allowed
+                    title: The rules of this proposal do not allow withdrawing a ballot
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: withdrawal-not-allowed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    get:
+      summary: "My current ballot on a proposal, with its receipt"
+      operationId: myBallot
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The ballot
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MyBallot"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, you may not see it, or you have\
+            \ no ballot on it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    put:
+      summary: Casts or replaces my ballot
+      description: The response comes once the ballot is stored durably. Sending the
+        same ballot again returns the same receipt. The form of choice depends on
+        the voting system. changeOfVote says whether a ballot may be replaced.
+      operationId: castBallot
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: Idempotency-Key
+        in: header
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BallotRequest"
+            examples:
+              basic:
+                value:
+                  choice: 1
+              optimistic:
+                value:
+                  choice: 1
+              single-choice:
+                value:
+                  choice: 2
+              approval:
+                value:
+                  choice:
+                  - 1
+                  - 3
+              weighted:
+                value:
+                  choice:
+                    "1": 3
+                    "2": 1
+              quadratic:
+                value:
+                  choice:
+                    "1": 3
+                    "2": 1
+              score:
+                value:
+                  choice:
+                    "1": 10
+                    "3": 4
+              borda:
+                value:
+                  choice:
+                  - 2
+                  - 1
+                  - 3
+              ranked-choice:
+                value:
+                  choice:
+                  - 3
+                  - 1
+              stv:
+                value:
+                  choice:
+                  - 1
+                  - 2
+              copeland:
+                value:
+                  choice:
+                  - 2
+                  - 1
+                  - 3
+              schulze:
+                value:
+                  choice:
+                  - 2
+                  - 1
+                  - 3
+              budget:
+                value:
+                  choice:
+                  - 1
+                  - 3
+        required: true
+      responses:
+        "201":
+          description: The receipt of a first ballot
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Receipt"
+        "200":
+          description: "The receipt of a ballot that replaced another one, or was\
+            \ already stored"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Receipt"
+        "400":
+          description: "malformed-request: the body or the idempotency key does not\
+            \ have the expected form"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "not-eligible: no weight in the frozen electorate"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-eligible:
+                  value:
+                    type: urn:rechain-dao:problem:not-eligible
+                    title: You have no vote on this proposal
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: not-eligible
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "already-voted, with revision and castAt; no-weight-left: everyone\
+            \ who delegated weight to you has voted in person; state-conflict, with\
+            \ state, startsAt and endsAt"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                already-voted:
+                  value:
+                    type: urn:rechain-dao:problem:already-voted
+                    title: Your ballot on this proposal cannot be changed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: already-voted
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                no-weight-left:
+                  value:
+                    type: urn:rechain-dao:problem:no-weight-left
+                    title: Everyone who delegated weight to you has voted in person
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: no-weight-left
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: "invalid-ballot, with field and rule; idempotency-key-reused"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-ballot:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-ballot
+                    title: The ballot breaks a rule of its voting system
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: invalid-ballot
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                idempotency-key-reused:
+                  value:
+                    type: urn:rechain-dao:problem:idempotency-key-reused
+                    title: The idempotency key was used for another request
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: idempotency-key-reused
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "500":
+          description: "internal-error: it was not stored"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                internal-error:
+                  value:
+                    type: urn:rechain-dao:problem:internal-error
+                    title: Unexpected error
+                    status: 500
+                    detail: Explains what is wrong with this request.
+                    code: internal-error
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: repeat the same request after Retry-After"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/ballot/preview:
+    post:
+      summary: What would happen if I cast this ballot now
+      description: "Writes nothing, and the result may change. The outcome is FIRST,\
+        \ REPLACE or REPEAT if the ballot would be accepted; otherwise NOT_ELIGIBLE,\
+        \ NO_WEIGHT_LEFT, ALREADY_VOTED or NOT_OPEN."
+      operationId: previewBallot
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BallotRequest"
+        required: true
+      responses:
+        "200":
+          description: The preview
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BallotPreview"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: "invalid-ballot, with field and rule"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-ballot:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-ballot
+                    title: The ballot breaks a rule of its voting system
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: invalid-ballot
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/ballots:
+    get:
+      summary: "The ballots of a proposal as they stand, newest first"
+      description: "The current ballot of each voter, with its reason and weight,\
+        \ sorted by each voter's first ballot: a replaced ballot keeps its place.\
+        \ If the rules hide the tally, ballots are hidden too, until the vote is closed\
+        \ or canceled."
+      operationId: ballots
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: A page of ballots
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PagePublicBallot"
+        "400":
+          description: "malformed-request: limit or cursor"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "423":
+          description: "result-sealed: hidden until voting closes"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                result-sealed:
+                  value:
+                    type: urn:rechain-dao:problem:result-sealed
+                    title: Hidden until voting closes
+                    status: 423
+                    detail: Explains what is wrong with this request.
+                    code: result-sealed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/ballots/export:
+    get:
+      summary: "All ballots of a proposal as a table, for spreadsheets"
+      description: "One row for each voter, sorted by their ids. The SHA-256 of the\
+        \ file follows it in the trailer Repr-Digest. In CSV, an apostrophe is put\
+        \ before text that a spreadsheet would calculate."
+      operationId: exportBallots
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - schema:
+          type: string
+          enum:
+          - csv
+          - xlsx
+          default: csv
+        name: format
+        in: query
+      responses:
+        "200":
+          description: The file
+          content:
+            text/csv:
+              schema:
+                type: string
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        "400":
+          description: "malformed-request: format"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "423":
+          description: "result-sealed: hidden until voting closes"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                result-sealed:
+                  value:
+                    type: urn:rechain-dao:problem:result-sealed
+                    title: Hidden until voting closes
+                    status: 423
+                    detail: Explains what is wrong with this request.
+                    code: result-sealed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/ballots/export/checksum:
+    get:
+      summary: The SHA-256 of the exported ballots
+      description: A line for `sha256sum --check`. It stays the same once voting has
+        closed.
+      operationId: ballotsChecksum
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - schema:
+          type: string
+          enum:
+          - csv
+          - xlsx
+          default: csv
+        name: format
+        in: query
+      responses:
+        "200":
+          description: The checksum and the name of the file
+          content:
+            text/plain:
+              schema:
+                type: string
+        "400":
+          description: "malformed-request: format"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "423":
+          description: "result-sealed: hidden until voting closes"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                result-sealed:
+                  value:
+                    type: urn:rechain-dao:problem:result-sealed
+                    title: Hidden until voting closes
+                    status: 423
+                    detail: Explains what is wrong with this request.
+                    code: result-sealed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/electorate:
+    get:
+      summary: "How many may vote, and with what total weight"
+      description: Frozen when the vote starts. The numbers are null until state is
+        READY. merkleRoot commits to the weight of every voter.
+      operationId: electorate
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The electorate
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Electorate"
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/electorate/{userId}:
+    get:
+      summary: "The weight of a voter on a proposal, and where it comes from"
+      description: "Includes the weight that others delegated to the voter, and that\
+        \ the voter delegated. While the tally is hidden, fields that reveal who has\
+        \ voted are null."
+      operationId: voter
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The voter
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoterView"
+        "404":
+          description: "not-found: no such voter or proposal, or you may not see the\
+            \ proposal"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/electorate/{userId}/received:
+    get:
+      summary: "The weight that a voter received, delegation by delegation"
+      operationId: receivedWeight
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: userId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: A page of received weight
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageFlow"
+        "400":
+          description: "malformed-request: limit or cursor"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/result:
+    get:
+      summary: The certified result
+      description: "Counted again from every ballot after the close. With explain=true\
+        \ it includes each step of the arithmetic: as a sentence, and as a code with\
+        \ its numbers, for clients in other languages."
+      operationId: result
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: explain
+        in: query
+        schema:
+          type: boolean
+          default: false
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ResultView"
+              examples:
+                basic:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: APPROVAL
+                    result:
+                      approval:
+                        base: FOR_AGAINST
+                        comparison: GT
+                        denominator: "2"
+                        holds: true
+                        left: "60"
+                        measured: "30"
+                        numerator: "1"
+                        right: "40"
+                        whole: "40"
+                      cast:
+                        ballots: "5"
+                        weight: "50"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "50"
+                        measured: "50"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: 594434d18f7011a430a57db6f419135f8b8d0bf38d01ffd068976b5c4565e440
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: For
+                        score: "30"
+                      - choice: 2
+                        label: Against
+                        score: "10"
+                      - choice: 3
+                        label: Abstain
+                        score: "10"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: basic
+                      tied: []
+                      winners:
+                      - 1
+                    resultHash: 99ce1cb635d83696e4404ec4dca90272af1ecac0decb4ba0ef26bc961e3c5317
+                    certifiedAt: 2026-03-09T09:00:03Z
+                optimistic:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: NO_OBJECTION
+                    result:
+                      cast:
+                        ballots: "5"
+                        weight: "50"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: AGAINST
+                        comparison: GE
+                        denominator: "5"
+                        holds: false
+                        left: "50"
+                        measured: "10"
+                        numerator: "1"
+                        right: "80"
+                        whole: "80"
+                      rulesHash: c0ec49cca647b26493bc3764fbb43ee6078fc5f190f3abc1324e9a62bcecb1ba
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: For
+                        score: "30"
+                      - choice: 2
+                        label: Against
+                        score: "10"
+                      - choice: 3
+                        label: Abstain
+                        score: "10"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: optimistic
+                      tied: []
+                      winners:
+                      - 1
+                    resultHash: c7444d62d8c4180e4c6fe69e931dd328b32ecf5e21317ae35aa778c04b20580f
+                    certifiedAt: 2026-03-09T09:00:03Z
+                single-choice:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "5"
+                        weight: "50"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "50"
+                        measured: "50"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: ea9eb6996fede359a68727da8f30997843d61b0c0d7acc0408388d3bf5fdd830
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: Benches
+                        score: "10"
+                      - choice: 2
+                        label: Lamps
+                        score: "30"
+                      - choice: 3
+                        label: Trees
+                        score: "10"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: single-choice
+                      tied: []
+                      winners:
+                      - 2
+                    resultHash: 87d14da67d20ad6aa35186c1b825f4b709e52c46bc29427579d325902bbdbfdf
+                    certifiedAt: 2026-03-09T09:00:03Z
+                approval:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "3"
+                        weight: "30"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "30"
+                        measured: "30"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: c878ba03691477d2298ac0cece7956a6fb195671d5e3abad9938e3ceca01a0d6
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: Benches
+                        score: "30"
+                      - choice: 2
+                        label: Lamps
+                        score: "10"
+                      - choice: 3
+                        label: Trees
+                        score: "10"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: approval
+                      tied: []
+                      winners:
+                      - 1
+                    resultHash: 209aaa7ef8ef10c6abc14ddc8f91f191bacc95c2d314e7fb4f753a5fc637da71
+                    certifiedAt: 2026-03-09T09:00:03Z
+                weighted:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "3"
+                        weight: "30"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "30"
+                        measured: "30"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: 3ec9cb0ed592c64a54026d687a52a3cfe72b2a8c813a3ab3ba697d8d5f6ec072
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        exact: 35/2
+                        label: Benches
+                        score: "17.5"
+                      - choice: 2
+                        exact: 25/2
+                        label: Lamps
+                        score: "12.5"
+                      - choice: 3
+                        label: Trees
+                        score: "0"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: weighted
+                      tied: []
+                      winners:
+                      - 1
+                    resultHash: b8b74820711f07af0d48a4eb8a26bc0d3a1c967ed8eb16b58eceeb148bf914c6
+                    certifiedAt: 2026-03-09T09:00:03Z
+                quadratic:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "3"
+                        weight: "30"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "30"
+                        measured: "30"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: d6659127b1d5e83ccbc293d87b3fdd37e8072e0c38a97a4be0255419f61175e0
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        exact: 1065933920684350191432367842688199094/58490314362947727450169485073695529
+                        label: Benches
+                        score: "18.224109962376862873"
+                      - choice: 2
+                        exact: 688775510204081632072716709522666776/58490314362947727450169485073695529
+                        label: Lamps
+                        score: "11.775890037623137127"
+                      - choice: 3
+                        label: Trees
+                        score: "0"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: quadratic
+                      tied: []
+                      winners:
+                      - 1
+                    resultHash: 8086176b8a9122a6d9e8282e06ed1093618c2d719ec0c15357e1c9771a3865ea
+                    certifiedAt: 2026-03-09T09:00:03Z
+                score:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "2"
+                        weight: "20"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "20"
+                        measured: "20"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: 72aec015906dd39c41a31e721372e27a48dfe464b9de3c9f44af02d645abd92d
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: Benches
+                        score: "100"
+                      - choice: 2
+                        label: Lamps
+                        score: "70"
+                      - choice: 3
+                        label: Trees
+                        score: "90"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: score
+                      tied: []
+                      winners:
+                      - 1
+                    resultHash: f686a1a3aa07ab27d699bee33796df9569d6f6a1b24db16874d420d6695ea152
+                    certifiedAt: 2026-03-09T09:00:03Z
+                borda:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "3"
+                        weight: "30"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "30"
+                        measured: "30"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: 94d607037bef99e45e814a53a597420a44611af70289940bc33b6d3ee83a7d0e
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: Benches
+                        score: "55"
+                      - choice: 2
+                        label: Lamps
+                        score: "85"
+                      - choice: 3
+                        label: Trees
+                        score: "40"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: borda
+                      tied: []
+                      winners:
+                      - 2
+                    resultHash: 1bbdc90fb7ea365acfb8f1de8db878e66f46777f66df30249799b6442d5afaa4
+                    certifiedAt: 2026-03-09T09:00:03Z
+                ranked-choice:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "5"
+                        weight: "50"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "50"
+                        measured: "50"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rounds:
+                      - continuing: "50"
+                        elected: []
+                        eliminated:
+                        - 3
+                        inactive:
+                          exhausted: "0"
+                          overvoted: "0"
+                          repeated: "0"
+                          skipped: "0"
+                        standing:
+                        - choice: 1
+                          weight: "20"
+                        - choice: 2
+                          weight: "20"
+                        - choice: 3
+                          weight: "10"
+                      - continuing: "50"
+                        elected:
+                        - 1
+                        eliminated: []
+                        inactive:
+                          exhausted: "0"
+                          overvoted: "0"
+                          repeated: "0"
+                          skipped: "0"
+                        standing:
+                        - choice: 1
+                          weight: "30"
+                        - choice: 2
+                          weight: "20"
+                      rulesHash: aa1fd35018ac6114f525354d73bf796204140fa827422ba1dedb5d0ff001a466
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: Benches
+                        score: "30"
+                      - choice: 2
+                        label: Lamps
+                        score: "20"
+                      - choice: 3
+                        label: Trees
+                        score: "0"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: ranked-choice
+                      tied: []
+                      winners:
+                      - 1
+                    resultHash: 2f32f960a66f9d9475537567900d92ca87c15005df65f0ac53a44ec020011e1c
+                    certifiedAt: 2026-03-09T09:00:03Z
+                stv:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: SEATS
+                    result:
+                      cast:
+                        ballots: "6"
+                        weight: "60"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "60"
+                        measured: "60"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      quota: "21"
+                      rounds:
+                      - continuing: "60"
+                        elected:
+                        - 1
+                        eliminated: []
+                        inactive:
+                          exhausted: "0"
+                          overvoted: "0"
+                          repeated: "0"
+                          skipped: "0"
+                        standing:
+                        - choice: 1
+                          weight: "40"
+                        - choice: 2
+                          weight: "10"
+                        - choice: 3
+                          weight: "10"
+                        transfer:
+                          choice: 1
+                          share: 19/40
+                          surplus: "19"
+                      - continuing: 221/4
+                        elected: []
+                        eliminated:
+                        - 3
+                        inactive:
+                          exhausted: 19/4
+                          overvoted: "0"
+                          repeated: "0"
+                          skipped: "0"
+                        standing:
+                        - choice: 1
+                          weight: "21"
+                        - choice: 2
+                          weight: 39/2
+                        - choice: 3
+                          weight: 59/4
+                      - continuing: 81/2
+                        elected:
+                        - 2
+                        eliminated: []
+                        inactive:
+                          exhausted: 39/2
+                          overvoted: "0"
+                          repeated: "0"
+                          skipped: "0"
+                        standing:
+                        - choice: 1
+                          weight: "21"
+                        - choice: 2
+                          weight: 39/2
+                      rulesHash: 8649294ac9017dcfbc283455d901064d85e679ffc13dfd7736fd376de45b119e
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: Benches
+                        score: "40"
+                      - choice: 2
+                        exact: 39/2
+                        label: Lamps
+                        score: "19.5"
+                      - choice: 3
+                        label: Trees
+                        score: "0"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: stv
+                      tied: []
+                      winners:
+                      - 1
+                      - 2
+                    resultHash: f9d64d4b90f9ad736d3709984e6dcb7a188dce7309b985012792bd55cb6b244b
+                    certifiedAt: 2026-03-09T09:00:03Z
+                copeland:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "3"
+                        weight: "30"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      pairs:
+                      - - "0"
+                        - "0"
+                        - "20"
+                      - - "20"
+                        - "0"
+                        - "30"
+                      - - "10"
+                        - "0"
+                        - "0"
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "30"
+                        measured: "30"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: 3de7f627af96b63180ce71b32c286e326d148815cc7698c1439c279863e08529
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        exact: 13/6
+                        label: Benches
+                        score: "2.166666666666666667"
+                      - choice: 2
+                        exact: 53/12
+                        label: Lamps
+                        score: "4.416666666666666667"
+                      - choice: 3
+                        exact: 1/12
+                        label: Trees
+                        score: "0.083333333333333333"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: copeland
+                      tied: []
+                      winners:
+                      - 2
+                    resultHash: d1515f43b5f06b5447caa8d4eb96c7797edc8d1281f1579beb1368a32471f700
+                    certifiedAt: 2026-03-09T09:00:03Z
+                schulze:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: LEAD
+                    result:
+                      cast:
+                        ballots: "3"
+                        weight: "30"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      pairs:
+                      - - "0"
+                        - "0"
+                        - "20"
+                      - - "20"
+                        - "0"
+                        - "30"
+                      - - "10"
+                        - "0"
+                        - "0"
+                      paths:
+                      - - "0"
+                        - "0"
+                        - "20"
+                      - - "20"
+                        - "0"
+                        - "30"
+                      - - "0"
+                        - "0"
+                        - "0"
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "30"
+                        measured: "30"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: 016627e64c718d86753536f2d3e16518ac51520d95bee5312c22536a5e065880
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: Benches
+                        score: "1"
+                      - choice: 2
+                        label: Lamps
+                        score: "2"
+                      - choice: 3
+                        label: Trees
+                        score: "0"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: schulze
+                      tied: []
+                      winners:
+                      - 2
+                    resultHash: ad27b0e85f0453f204807d8dc70c0cd786a921ffc81ec9fb82b30b74c7d50811
+                    certifiedAt: 2026-03-09T09:00:03Z
+                budget:
+                  value:
+                    proposalId: 0199c0de-0000-7000-8000-000000000001
+                    outcome: SUCCEEDED
+                    decidedBy: BUDGET
+                    result:
+                      cast:
+                        ballots: "3"
+                        weight: "30"
+                      electorateRoot: 2a85551f0a0f063948cee537e36199712ecee4ec02bc9fbb08b4ff54334dd75f
+                      eligible:
+                        voters: "8"
+                        weight: "80"
+                      endsAt: 2026-03-09T09:00:00Z
+                      outcome: SUCCEEDED
+                      proposalId: 0199c0de-0000-7000-8000-000000000001
+                      quorum:
+                        base: CAST
+                        comparison: GE
+                        denominator: "1"
+                        holds: true
+                        left: "30"
+                        measured: "30"
+                        numerator: "1"
+                        right: "0"
+                        whole: "0"
+                      rulesHash: 4084a0ba632b04e634b030f74d34ea3988d5f49a71dff9c5b8bf97991bb2615f
+                      scheduledEndsAt: 2026-03-09T09:00:00Z
+                      scores:
+                      - choice: 1
+                        label: Benches
+                        score: "30"
+                      - choice: 2
+                        label: Lamps
+                        score: "20"
+                      - choice: 3
+                        label: Trees
+                        score: "20"
+                      spaceId: 0199c0de-0000-7000-8000-000000000002
+                      spending:
+                      - answer: FUNDED
+                        choice: 1
+                        cost: "70"
+                        left: "100"
+                        support: "30"
+                      - answer: TOO_DEAR
+                        choice: 2
+                        cost: "50"
+                        left: "30"
+                        support: "20"
+                      - answer: FUNDED
+                        choice: 3
+                        cost: "30"
+                        left: "30"
+                        support: "20"
+                      startsAt: 2026-03-02T09:00:00Z
+                      system: budget
+                      tied: []
+                      winners:
+                      - 1
+                      - 3
+                    resultHash: d51612f352c283a85c28c4367bfc6ef0273cf5f38e0ef98ccb163a369f987abb
+                    certifiedAt: 2026-03-09T09:00:03Z
+        "304":
+          description: "Unchanged: If-None-Match has its ETag"
+        "404":
+          description: "not-found: no such proposal, or you may not see it; result-not-ready,\
+            \ with endsAt; no-result: the vote was canceled"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                result-not-ready:
+                  value:
+                    type: urn:rechain-dao:problem:result-not-ready
+                    title: There is no certified result yet
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: result-not-ready
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                no-result:
+                  value:
+                    type: urn:rechain-dao:problem:no-result
+                    title: A canceled vote has no result
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: no-result
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "423":
+          description: "result-sealed: hidden until voting closes, and not certified\
+            \ yet"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                result-sealed:
+                  value:
+                    type: urn:rechain-dao:problem:result-sealed
+                    title: Hidden until voting closes
+                    status: 423
+                    detail: Explains what is wrong with this request.
+                    code: result-sealed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/result/export:
+    get:
+      summary: "The certified result as a table, for spreadsheets"
+      description: One row for each option. The SHA-256 of the file follows it in
+        the trailer Repr-Digest.
+      operationId: exportResult
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - schema:
+          type: string
+          enum:
+          - csv
+          - xlsx
+          default: csv
+        name: format
+        in: query
+      responses:
+        "200":
+          description: The file
+          content:
+            text/csv:
+              schema:
+                type: string
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        "400":
+          description: "malformed-request: format"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it; result-not-ready,\
+            \ with endsAt; no-result: the vote was canceled"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                result-not-ready:
+                  value:
+                    type: urn:rechain-dao:problem:result-not-ready
+                    title: There is no certified result yet
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: result-not-ready
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                no-result:
+                  value:
+                    type: urn:rechain-dao:problem:no-result
+                    title: A canceled vote has no result
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: no-result
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "423":
+          description: "result-sealed: hidden until voting closes, and not certified\
+            \ yet"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                result-sealed:
+                  value:
+                    type: urn:rechain-dao:problem:result-sealed
+                    title: Hidden until voting closes
+                    status: 423
+                    detail: Explains what is wrong with this request.
+                    code: result-sealed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/stream:
+    get:
+      summary: Watch how the vote stands
+      description: "Server-sent events. Each has an id, and the tally as its data.\
+        \ The first one comes at once, unless Last-Event-ID names it; then one follows\
+        \ at each change, at most one a second. Comments in between keep the connection.\
+        \ The stream ends after the result. If it ends earlier, connect again after\
+        \ the time in the field retry, with the last id."
+      operationId: streamTally
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: Last-Event-ID
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The stream
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/TallyView"
+        "204":
+          description: "The vote is over, and Last-Event-ID names its last event"
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "423":
+          description: "result-sealed: hidden until voting closes"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                result-sealed:
+                  value:
+                    type: urn:rechain-dao:problem:result-sealed
+                    title: Hidden until voting closes
+                    status: 423
+                    detail: Explains what is wrong with this request.
+                    code: result-sealed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: you have too many streams open"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: there are too many streams; try again after Retry-After"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/tally:
+    get:
+      summary: How the vote stands
+      description: "Exact numbers; the ETag changes with them. The certified result\
+        \ follows after the close. A canceled vote has no result: its tally stays\
+        \ as it was, and is shown even if the rules hid it."
+      operationId: tally
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The tally
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TallyView"
+        "304":
+          description: "Unchanged: If-None-Match has its ETag"
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "423":
+          description: "result-sealed: hidden until voting closes"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                result-sealed:
+                  value:
+                    type: urn:rechain-dao:problem:result-sealed
+                    title: Hidden until voting closes
+                    status: 423
+                    detail: Explains what is wrong with this request.
+                    code: result-sealed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/users/me/ballots:
+    get:
+      summary: "My ballots on all proposals as they stand, newest first, with their\
+        \ receipts"
+      operationId: myBallots
+      tags:
+      - votes
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: A page of ballots
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageMyBallot"
+        "400":
+          description: "malformed-request: limit or cursor"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/pending-votes:
+    get:
+      summary: "The open votes that await my ballot, the one that ends first at the\
+        \ top"
+      description: "In all spaces. A vote appears a moment after it has opened, also\
+        \ if you have delegated your weight, and disappears when you vote. A page\
+        \ can have fewer votes than its limit: more follow as long as there is a nextCursor."
+      operationId: pendingVotes
+      tags:
+      - votes
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: A page of votes
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PagePendingVote"
+        "400":
+          description: "malformed-request: limit or cursor"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/votes:
+    get:
+      summary: "The votes on which I have voted, newest first"
+      description: "In all spaces, with the title of the proposal, my choice in words,\
+        \ and the outcome. /users/me/ballots has the receipts."
+      operationId: myVotes
+      tags:
+      - votes
+      parameters:
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: A page of votes
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageMyVote"
+        "400":
+          description: "malformed-request: limit or cursor"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+info:
+  title: "REChain DAO: votes"
+  version: "1"
+  description: "Electorates, ballots, running tallies and certified results. A query\
+    \ parameter that a route does not know, and a filter without a value, are refused\
+    \ with 400."
