@@ -1,0 +1,64 @@
+package com.rechain.dao.e2e.released.backup;
+
+import com.rechain.dao.test.backing.SkippedInContainers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The backup of each released version is restored, and the API shows all of it. It needs the
+ * embedded servers: the backups come from MariaDB, and the restore refuses to load them into MySQL.
+ */
+@SkippedInContainers
+@Isolated("starts a platform of its own")
+@ParameterizedClass
+@MethodSource("com.rechain.dao.e2e.released.backup.BackupFile#all")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ReleasedBackupIT {
+    private static RestoredPlatform platform;
+
+    @Parameter BackupFile backup;
+
+    @BeforeParameterizedClassInvocation
+    static void restore(BackupFile backup) throws IOException, SQLException {
+        Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
+        platform = new RestoredPlatform(backup, Files.createTempDirectory(target, "restored-"));
+        Runtime.getRuntime().addShutdownHook(new Thread(platform::close));
+        platform.start();
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        if (platform != null) {
+            platform.close();
+        }
+    }
+
+    @Order(1)
+    @TestFactory
+    Stream<DynamicTest> everyRowIsShownAsStored() {
+        return RowCheck.all().stream()
+                .filter(check -> backup.tables().contains(check.table()))
+                .map(check -> DynamicTest.dynamicTest(check.table(), () -> check.run(platform)));
+    }
+
+    @Order(2)
+    @Test
+    void membersAreNotifiedOfANewVoteAndCanVote() {
+        NewVote.assertWorks(platform);
+    }
+}

@@ -1,0 +1,159 @@
+package com.rechain.dao.e2e.released.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.devstack.backup.BackupProgram;
+import com.rechain.dao.devstack.binaries.Binaries;
+import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.client.Reply;
+import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.devstack.demo.DemoScript;
+import com.rechain.dao.devstack.embedded.BackingPorts;
+import com.rechain.dao.devstack.embedded.EmbeddedBacking;
+import com.rechain.dao.devstack.fleet.Fleet;
+import com.rechain.dao.devstack.fleet.FleetSettings;
+import com.rechain.dao.devstack.fleet.PortPlan;
+import com.rechain.dao.devstack.fleet.ServiceName;
+import com.rechain.dao.devstack.launch.Progress;
+import com.rechain.dao.devstack.workspace.Workspace;
+import com.rechain.dao.test.folder.DaoRoot;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The current services on a restored backup, and clients that read from them. */
+final class RestoredPlatform implements AutoCloseable {
+    static final String API = "/api/v1";
+
+    /** The operator of the demo, who may read the audit log. */
+    static final String OPERATOR = "nora";
+
+    private static final String DEMO_PASSWORD = "seven gulls on a quiet pier";
+    private static final String SHARE_PASSWORD =
+            """
+            UPDATE credential c
+            JOIN account a ON a.id = c.account_id AND a.handle = ?
+            JOIN account ada ON ada.handle = 'ada'
+            JOIN credential known ON known.account_id = ada.id
+            SET c.secret = known.secret\
+            """;
+
+    private final BackupFile backup;
+    private final Path state;
+    private final Path files;
+    private final EmbeddedBacking backing;
+    private final Fleet fleet;
+    private final ApiClient anyone;
+    private final Map<String, SignedIn> signedIn = new HashMap<>();
+    private final Map<String, Reply> replies = new HashMap<>();
+
+    RestoredPlatform(BackupFile backup, Path state) {
+        this.backup = backup;
+        this.state = state;
+        files = state.resolve("media");
+        Binaries binaries = new Binaries(new Workspace(DaoRoot.path()).binaries());
+        backing = new EmbeddedBacking(state, BackingPorts.free(), binaries);
+        FleetSettings settings =
+                FleetSettings.of(DaoRoot.path(), state, PortPlan.free())
+                        .forShortRun()
+                        .withVariable(ServiceName.USER_SERVICE, "DAO_OPERATORS", OPERATOR);
+        fleet = Fleet.of(backing, settings);
+        anyone = ApiClient.of(URI.create(fleet.url())).trying(10);
+    }
+
+    /** Restores the backup to empty servers as {@code ./dao restore} does, and starts. */
+    void start() throws IOException, SQLException {
+        backing.start(Progress.SILENT);
+        Path log = state.resolve("restore.log");
+        int exitCode =
+                new BackupProgram(DaoRoot.path(), backing, files)
+                        .run(Redirect.to(log.toFile()), "restore", backup.path().toString());
+        assertThat(exitCode).as(Files.readString(log)).isZero();
+        sharePassword();
+        fleet.start(Progress.SILENT);
+    }
+
+    BackupFile backup() {
+        return backup;
+    }
+
+    String url() {
+        return fleet.url();
+    }
+
+    ApiClient anyone() {
+        return anyone;
+    }
+
+    /** Signs in, or returns the session of an earlier call. */
+    SignedIn signIn(String accountId) {
+        return signedIn.computeIfAbsent(
+                accountId,
+                id ->
+                        SignedIn.signIn(
+                                anyone,
+                                backup.row("users.account", "id", id).text("email"),
+                                DEMO_PASSWORD));
+    }
+
+    /** The id of an owner of the space, who may read all of it. */
+    String ownerOf(String spaceId) {
+        return backup.rows("users.membership", "space_id", spaceId).stream()
+                .filter(member -> member.is("role", "OWNER") && member.is("state", "ACTIVE"))
+                .findFirst()
+                .orElseThrow()
+                .text("account_id");
+    }
+
+    /** Reads a path below {@link #API} as an account. Asks once, because rows share lists. */
+    Reply get(String accountId, String path) {
+        return replies.computeIfAbsent(
+                        accountId + path, _ -> signIn(accountId).api().get(API + path))
+                .orFail();
+    }
+
+    /** The items on all pages of a list. */
+    List<JsonNode> items(String accountId, String path) {
+        List<JsonNode> items = new ArrayList<>();
+        String first = path + (path.contains("?") ? "&" : "?") + "limit=100";
+        String cursor = "";
+        do {
+            JsonNode page =
+                    get(accountId, cursor.isEmpty() ? first : first + "&cursor=" + cursor).json();
+            page.required("items").forEach(items::add);
+            cursor = page.path("nextCursor").asText("");
+        } while (!cursor.isEmpty());
+        return items;
+    }
+
+    @Override
+    public void close() {
+        fleet.close();
+        backing.close();
+    }
+
+    /** The passwords of accounts outside the demo are not known, so they get that of the demo. */
+    private void sharePassword() throws SQLException {
+        List<String> demo =
+                DemoScript.shipped().people().stream().map(DemoScript.Person::handle).toList();
+        try (Connection connection = backing.primary().connect(backing.primary().admin(), "users");
+                PreparedStatement update = connection.prepareStatement(SHARE_PASSWORD)) {
+            for (Row account : backup.rows("users.account")) {
+                if (!demo.contains(account.text("handle"))) {
+                    update.setString(1, account.text("handle"));
+                    update.executeUpdate();
+                }
+            }
+        }
+    }
+}
