@@ -22,10 +22,32 @@ export function findBrowser() {
   return found;
 }
 
-export function startBrowser() {
+/** Chromium draws parts of each window as web pages, even when headless. They cost more than most pages of the app. */
+const WINDOW_FEATURES = [
+  "InitialWebUI",
+  "PreloadTopChromeWebUI",
+  "WebUIOmniboxAimPopup",
+  "WebUIOmniboxFullPopup",
+  "WebUIOmniboxPopup",
+  "WebUIReloadButton",
+];
+const DISABLE = "--disable-features=";
+
+/** Only the last of these switches counts, so ours must repeat the features that Playwright disables. */
+async function disablingSwitch() {
+  const probe = await chromium.launchServer({ executablePath: findBrowser(), args: [LOCAL_ONLY], host: "127.0.0.1" });
+  const given = probe.process().spawnargs.findLast((arg) => arg.startsWith(DISABLE));
+  await probe.close();
+  return given ? [given, ...WINDOW_FEATURES].join() : DISABLE + WINDOW_FEATURES.join();
+}
+
+let disabling;
+
+export async function startBrowser() {
+  disabling ??= disablingSwitch();
   return chromium.launch({
     executablePath: findBrowser(),
-    args: [LOCAL_ONLY],
+    args: [LOCAL_ONLY, await disabling],
   });
 }
 
