@@ -20,7 +20,7 @@
         <keycloak.version>26.7.3</keycloak.version>
     </properties>
 
-    <!-- The services are run from their built folders; the dependencies only say that they are built first. -->
+    <!-- The services are no dependencies: the tests run them from their folders, so they must be built before. -->
     <dependencies>
         <dependency>
             <groupId>com.rechain.dao</groupId>

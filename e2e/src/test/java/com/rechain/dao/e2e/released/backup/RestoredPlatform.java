@@ -11,12 +11,10 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.demo.DemoScript;
 import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.embedded.EmbeddedBacking;
-import com.rechain.dao.devstack.fleet.Fleet;
-import com.rechain.dao.devstack.fleet.FleetSettings;
-import com.rechain.dao.devstack.fleet.PortPlan;
 import com.rechain.dao.devstack.fleet.ServiceName;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.workspace.Workspace;
+import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -52,7 +50,7 @@ final class RestoredPlatform implements AutoCloseable {
     private final Path state;
     private final Path files;
     private final EmbeddedBacking backing;
-    private final Fleet fleet;
+    private final ShippedPlatform services;
     private final ApiClient anyone;
     private final Map<String, SignedIn> signedIn = new HashMap<>();
     private final Map<String, Reply> replies = new HashMap<>();
@@ -63,12 +61,14 @@ final class RestoredPlatform implements AutoCloseable {
         files = state.resolve("media");
         Binaries binaries = new Binaries(new Workspace(DaoRoot.path()).binaries());
         backing = new EmbeddedBacking(state, BackingPorts.free(), binaries);
-        FleetSettings settings =
-                FleetSettings.of(DaoRoot.path(), state, PortPlan.free())
-                        .forShortRun()
-                        .withVariable(ServiceName.USER_SERVICE, "DAO_OPERATORS", OPERATOR);
-        fleet = Fleet.of(backing, settings);
-        anyone = ApiClient.of(URI.create(fleet.url())).trying(10);
+        services =
+                new ShippedPlatform(
+                        backing,
+                        state,
+                        shipped ->
+                                shipped.withVariable(
+                                        ServiceName.USER_SERVICE, "DAO_OPERATORS", OPERATOR));
+        anyone = ApiClient.of(URI.create(services.fleet().url())).trying(10);
     }
 
     /** Restores the backup to empty servers as {@code ./dao restore} does, and starts. */
@@ -80,7 +80,7 @@ final class RestoredPlatform implements AutoCloseable {
                         .run(Redirect.to(log.toFile()), "restore", backup.path().toString());
         assertThat(exitCode).as(Files.readString(log)).isZero();
         sharePassword();
-        fleet.start(Progress.SILENT);
+        services.start();
     }
 
     BackupFile backup() {
@@ -88,7 +88,7 @@ final class RestoredPlatform implements AutoCloseable {
     }
 
     String url() {
-        return fleet.url();
+        return services.fleet().url();
     }
 
     ApiClient anyone() {
@@ -138,7 +138,7 @@ final class RestoredPlatform implements AutoCloseable {
 
     @Override
     public void close() {
-        fleet.close();
+        services.close();
         backing.close();
     }
 
