@@ -141,8 +141,9 @@ describe("an author", () => {
   it("goes on with a document after the connection was lost", async () => {
     const parts: string[] = [];
     let isLost = false;
+    // The editor asks for addresses a while after the upload.
     const before = (page: Page) =>
-      page.route("**/api/v1/uploads/*", async (route) => {
+      page.route(/\/api\/v1\/uploads\/(?!addresses)[^/]+$/, async (route) => {
         const request = route.request();
         parts.push(`${request.method()} ${request.headers()["upload-offset"] ?? ""}`.trim());
         if (request.method() === "PATCH" && !isLost) {

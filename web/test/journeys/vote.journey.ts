@@ -37,7 +37,13 @@ async function loadVoteLast(page: Page) {
   const isRest = new Promise<void>((done) => {
     release = done;
   });
-  page.on("request", (request) => late.test(request.url()) || others.add(request.url()));
+  let asked = 0;
+  page.on("request", (request) => {
+    asked++;
+    if (!late.test(request.url())) {
+      others.add(request.url());
+    }
+  });
   page.on("requestfinished", (request) => others.delete(request.url()));
   await page.addInitScript(() => {
     Object.assign(window, { jumped: 0 });
@@ -49,7 +55,17 @@ async function loadVoteLast(page: Page) {
   });
   await page.route(late, (route) => isRest.then(() => route.continue()));
   const jumped = (): Promise<number> => page.evaluate(() => Reflect.get(window, "jumped"));
-  return { others, release: () => release(), jumped };
+  /** Whether all other parts are painted. An answer can lead to the next request, so none may begin meanwhile. */
+  const isRestPainted = async () => {
+    const before = others.size === 0 ? asked : -1;
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 5; frame++) {
+        await new Promise(requestAnimationFrame);
+      }
+    });
+    return asked === before;
+  };
+  return { isRestPainted, release: () => release(), jumped };
 }
 
 describe("voting", () => {
@@ -186,7 +202,7 @@ describe("voting", () => {
       };
       const page = await open(pathOf(title), { ...(as && { as }), viewport, before });
       await page.locator(".vote.waiting").waitFor();
-      await expect.poll(() => load?.others.size).toBe(0);
+      await expect.poll(() => load?.isRestPainted()).toBe(true);
       const first = (await load?.jumped()) ?? 0;
 
       load?.release();
