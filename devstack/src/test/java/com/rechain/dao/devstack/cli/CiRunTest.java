@@ -1,0 +1,96 @@
+package com.rechain.dao.devstack.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code .ci/run} with stand-ins for {@code ./dao} and for the programs of the machine. */
+class CiRunTest {
+    private static final String PRESENT =
+            "mvn setsid curl shellcheck nginx promtool amtool npm chromium docker k6 timeout";
+    private static final List<String> ALWAYS =
+            List.of("test --strict", "test --strict --integration", "test --strict --browser");
+
+    @TempDir Path folder;
+    @TempDir Path bin;
+    private Path root;
+
+    @BeforeEach
+    void aCloneAndAMachine() throws IOException {
+        root = folder.resolve("clone");
+        Files.copy(
+                Path.of("../.ci/run"), Files.createDirectories(root.resolve(".ci")).resolve("run"));
+        script(root.resolve("dao"), "echo \"$*\" >>calls");
+        for (String program : PRESENT.split(" ", -1)) {
+            script(bin.resolve(program), "true");
+        }
+        for (String installer : List.of("apt-get", "micromamba", "go")) {
+            script(bin.resolve(installer), "false");
+        }
+        script(bin.resolve("dirname"), "echo \"${1%/*}\"");
+        script(bin.resolve("convert"), "echo 'Version: ImageMagick 7'");
+        script(
+                bin.resolve("ldconfig"),
+                "echo libcrypt.so.1 libsystemd.so.0 libstdc++.so.6 libvips.so.42");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100, --containers --sample",
+        "101, --vitess --sample; --slow",
+        "102, --compose --jib --sample",
+        "103, --lab --sample"
+    })
+    void theNumberOfCommitsChoosesTheHeavyStep(int commits, String heavy) throws Exception {
+        assertThat(run(commits)).isZero();
+
+        List<String> calls = Files.readAllLines(root.resolve("calls"));
+        assertThat(calls.subList(0, ALWAYS.size())).isEqualTo(ALWAYS);
+        assertThat(
+                        String.join("; ", calls.subList(ALWAYS.size(), calls.size()))
+                                .replace("test --strict ", ""))
+                .isEqualTo(heavy);
+    }
+
+    /** {@code timeout} starts Vitess. */
+    @ParameterizedTest
+    @CsvSource({"100, docker", "101, timeout", "102, docker", "103, k6", "100, chromium"})
+    void aStepThatIsDueAndLacksAProgramFailsTheRun(int commits, String program) throws Exception {
+        Files.delete(bin.resolve(program));
+
+        assertThat(run(commits)).isNotZero();
+        assertThat(folder.resolve("output")).content().endsWith("==> failed\n");
+    }
+
+    @Test
+    void aFailedTestFailsTheRun() throws Exception {
+        script(root.resolve("dao"), "[ \"$3\" != --browser ]");
+
+        assertThat(run(100)).isEqualTo(1);
+    }
+
+    private int run(int commits) throws IOException, InterruptedException {
+        script(bin.resolve("git"), "echo " + commits);
+        ProcessBuilder builder = new ProcessBuilder("bash", root.resolve(".ci/run").toString());
+        builder.environment().clear();
+        builder.environment().put("PATH", bin.toString());
+        builder.environment().put("HOME", folder.toString());
+        return builder.redirectErrorStream(true)
+                .redirectOutput(folder.resolve("output").toFile())
+                .start()
+                .waitFor();
+    }
+
+    private static void script(Path file, String body) throws IOException {
+        Files.writeString(file, "#!/bin/sh\n" + body + "\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+    }
+}
