@@ -168,6 +168,8 @@
                                     <goal>unpack</goal>
                                 </goals>
                                 <configuration>
+                                    <!-- Also with the profile "built", which skips this plugin. -->
+                                    <skip>false</skip>
                                     <artifactItems>
                                         <artifactItem>
                                             <groupId>org.keycloak</groupId>
