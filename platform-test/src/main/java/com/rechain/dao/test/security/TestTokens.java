@@ -36,6 +36,15 @@ public final class TestTokens {
         return known.token();
     }
 
+    /** A valid token as the link in a mail about a vote gives it. */
+    public static String ofBallotLink(UUID userId, UUID proposalId) {
+        return draft(userId, "user-" + userId.toString().substring(24))
+                .claim("aud", "rechain-dao-api-programs")
+                .claim("scope", "ballot")
+                .claim("proposal", proposalId.toString())
+                .signed();
+    }
+
     /** A draft of a valid token, which a test can change before it is signed. */
     public static TokenDraft draft(UUID userId, String handle) {
         return TokenDraft.valid(userId, handle);

@@ -20,11 +20,14 @@ public enum AccessScope {
      * platform may do.
      */
     MANAGE,
+    /** The holder of a link from a mail, who reads one proposal and votes on it. */
+    BALLOT,
     /** The person. */
     ALL;
 
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
-    private static final Pattern BALLOT = Pattern.compile("/api/v1/proposals/[^/]+/ballot(/.*)?");
+    private static final Pattern ANY_BALLOT =
+            Pattern.compile("/api/v1/proposals/[^/]+/ballot(/.*)?");
     // Sessions, the password, the address, the tokens of programs, all data as one archive; and the
     // whole platform: a token that was made for one space must not get power over all when its
     // owner is appointed.
@@ -44,7 +47,7 @@ public enum AccessScope {
                 .findFirst();
     }
 
-    /** Whether this scope covers a request. */
+    /** Whether this scope covers a request. {@link #BALLOT} covers none by itself. */
     public boolean covers(String method, String requestPath) {
         if (this == ALL) {
             return true;
@@ -57,13 +60,14 @@ public enum AccessScope {
         boolean reads = READS.contains(method) && !SECRETS.matcher(path).matches();
         return switch (this) {
             case READ -> reads;
-            case VOTE -> reads || BALLOT.matcher(path).matches();
+            case VOTE -> reads || ANY_BALLOT.matcher(path).matches();
+            case BALLOT -> false;
             case MANAGE, ALL -> true;
         };
     }
 
     /** The path without what routing ignores: parameters, repeated slashes and the last one. */
-    private static String asRouted(String path) {
+    static String asRouted(String path) {
         String decoded = URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
         return IGNORED.matcher(decoded).replaceAll("");
     }

@@ -40,7 +40,7 @@ public final class AccessTokenVerifier {
     public static final String ISSUER = "https://rechain-dao";
     public static final String AUDIENCE = "rechain-dao-api";
 
-    /** The audience of the tokens for programs. They have a scope. */
+    /** The audience of the tokens for programs and for links in mails. They have a scope. */
     public static final String PROGRAM_AUDIENCE = "rechain-dao-api-programs";
 
     public static final String SCOPE_CLAIM = "scope";
@@ -140,19 +140,27 @@ public final class AccessTokenVerifier {
     }
 
     private static VerifiedToken read(JwtClaims claims) throws MalformedClaimException {
+        AccessScope scope = scope(claims);
         return new VerifiedToken(
                 uuid(claims.getSubject()),
                 text(claims, HANDLE_CLAIM),
                 uuid(text(claims, SESSION_CLAIM)),
                 Instant.ofEpochMilli(claims.getExpirationTime().getValueInMillis()),
-                scope(claims));
+                scope,
+                scope == AccessScope.BALLOT
+                        ? new BallotGrant(uuid(text(claims, BallotGrant.PROPOSAL_CLAIM)))
+                        : null);
     }
 
     private static AccessScope scope(JwtClaims claims) throws MalformedClaimException {
         if (!claims.getAudience().contains(PROGRAM_AUDIENCE)) {
             return AccessScope.ALL;
         }
-        return AccessScope.ofProgram(claims.getStringClaimValue(SCOPE_CLAIM))
+        String scope = claims.getStringClaimValue(SCOPE_CLAIM);
+        if (BallotGrant.SCOPE.equals(scope)) {
+            return AccessScope.BALLOT;
+        }
+        return AccessScope.ofProgram(scope)
                 .orElseThrow(() -> new MalformedClaimException("no known scope"));
     }
 

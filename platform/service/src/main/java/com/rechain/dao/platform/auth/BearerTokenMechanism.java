@@ -55,10 +55,7 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
         }
         return switch (verifier.verify(authorization.substring(SCHEME.length()).strip())) {
             case Accepted(VerifiedToken token) ->
-                    token.scope()
-                                    .covers(
-                                            context.request().method().name(),
-                                            context.normalizedPath())
+                    token.covers(context.request().method().name(), context.normalizedPath())
                             ? Uni.createFrom().item(identity(Caller.of(token)))
                             : Uni.createFrom()
                                     .failure(new AuthenticationFailedException(beyondScope()));
@@ -87,7 +84,7 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
     private static ProblemException beyondScope() {
         return new ProblemException(
                 PlatformProblem.FORBIDDEN.with(
-                        "The scope of this program's token does not cover the request."));
+                        "The scope of this token does not cover the request."));
     }
 
     private static ProblemException noKeys() {

@@ -10,14 +10,13 @@ import java.util.UUID;
  * The user who makes a request, from the verified access token.
  *
  * @param expiresAt when the token expires
- * @param isProgram whether a program of the user sends the request, and not the person
  */
 public record Caller(
-        UUID userId, String handle, UUID sessionId, Instant expiresAt, boolean isProgram)
+        UUID userId, String handle, UUID sessionId, Instant expiresAt, AccessScope scope)
         implements Principal {
     /** A person. */
     public Caller(UUID userId, String handle, UUID sessionId, Instant expiresAt) {
-        this(userId, handle, sessionId, expiresAt, false);
+        this(userId, handle, sessionId, expiresAt, AccessScope.ALL);
     }
 
     static Caller of(VerifiedToken token) {
@@ -26,7 +25,17 @@ public record Caller(
                 token.handle(),
                 token.sessionId(),
                 token.expiresAt(),
-                token.scope() != AccessScope.ALL);
+                token.scope());
+    }
+
+    /** Whether the token has a scope, so that it may be in other hands than those of the person. */
+    public boolean isProgram() {
+        return scope != AccessScope.ALL;
+    }
+
+    /** Whether the caller has only the link from a mail about a vote. */
+    public boolean hasBallotLink() {
+        return scope == AccessScope.BALLOT;
     }
 
     @Override

@@ -1,0 +1,45 @@
+package com.rechain.dao.platform.security;
+
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * What the link in a mail about a vote allows: to read one proposal and to cast one's ballot on it.
+ * The routes are named one by one, so that the link of an admin reads no more than that of a
+ * member.
+ */
+public record BallotGrant(UUID proposalId) {
+    /** The value of the claim {@code scope}. */
+    public static final String SCOPE = "ballot";
+
+    /** The claim that names the proposal. */
+    public static final String PROPOSAL_CLAIM = "proposal";
+
+    /**
+     * Signs the addresses of the files in the text. It needs their keys, which no one can guess.
+     */
+    private static final String FILES = "POST /api/v1/uploads/addresses";
+
+    private static final Set<String> ROUTES =
+            Set.of(
+                    "GET ",
+                    "GET /rules",
+                    "GET /tally",
+                    "GET /stream",
+                    "GET /electorate",
+                    "GET /electorate/{voter}",
+                    "GET /electorate/{voter}/received",
+                    "GET /ballot",
+                    "PUT /ballot",
+                    "POST /ballot/preview");
+
+    boolean covers(UUID voterId, String method, String requestPath) {
+        String path = AccessScope.asRouted(requestPath);
+        String proposal = "/api/v1/proposals/" + proposalId;
+        if (!path.startsWith(proposal)) {
+            return FILES.equals(method + " " + path);
+        }
+        String below = path.substring(proposal.length()).replace(voterId.toString(), "{voter}");
+        return ROUTES.contains(method + " " + below);
+    }
+}
