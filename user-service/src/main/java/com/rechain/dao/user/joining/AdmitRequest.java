@@ -14,7 +14,7 @@ public record AdmitRequest(
                         examples = "1",
                         pattern = Weight.FORM,
                         description =
-                                "By default 1, or 0 for a person who had 0 before or was removed")
+                                "By default 1; 0 in a space with joinWithoutWeight, and for a person who had 0 before or was removed")
                 @Pattern(
                         regexp = Weight.FORM,
                         message = "must be a whole number of up to 38 digits")

@@ -55,7 +55,10 @@ public class DecidedRoles {
         record UnknownSpace() implements Outcome {}
     }
 
-    /** Gives {@code role} to an account. If it never was a member, it becomes one with weight 1. */
+    /**
+     * Gives {@code role} to an account. If it never was a member, it becomes one with the weight
+     * that the space gives.
+     */
     @Transactional
     public Outcome give(UUID spaceId, UUID accountId, Role role, UUID proposalId) {
         Instant now = ledger.lock(spaceId).orElse(null);

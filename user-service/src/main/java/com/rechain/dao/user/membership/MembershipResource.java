@@ -78,7 +78,8 @@ public class MembershipResource {
             summary = "Join a space",
             description =
                     "I become a member with weight 1, or with the role and weight of my invitation. Who had weight 0"
-                            + " before gets 0 again. Joining again changes nothing.")
+                            + " before gets 0 again, and so does everyone in a space with joinWithoutWeight."
+                            + " Joining again changes nothing.")
     @APIResponse(
             responseCode = "201",
             description = "Joined",

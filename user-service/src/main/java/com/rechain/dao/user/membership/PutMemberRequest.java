@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** The body of {@code PUT /spaces/{id}/members/{userId}}. */
 @Schema(
         description =
-                "Fields that are left out stay as they are. A new member has the role MEMBER and weight 1 by default.")
+                "Fields that are left out stay as they are. A new member has the role MEMBER and weight 1 by default,"
+                        + " or 0 in a space with joinWithoutWeight.")
 public record PutMemberRequest(
         @Schema(examples = "MODERATOR") @Nullable Role role,
         @Schema(

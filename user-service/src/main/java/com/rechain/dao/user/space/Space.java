@@ -55,6 +55,9 @@ public class Space {
     @Column(name = "status")
     private SpaceStatus status;
 
+    @Column(name = "join_without_weight")
+    private boolean joinWithoutWeight;
+
     @Column(name = "closed_reason")
     private @Nullable String closedReason;
 
@@ -87,6 +90,7 @@ public class Space {
         space.joining = values.joining();
         space.template = values.template();
         space.status = SpaceStatus.ACTIVE;
+        space.joinWithoutWeight = values.joinWithoutWeight();
         space.createdBy = founder;
         space.createdAt = now;
         space.updatedAt = now;
@@ -99,6 +103,8 @@ public class Space {
         about = change.about() == null ? about : change.about();
         logo = PictureChange.apply(change.logo(), logo);
         cover = PictureChange.apply(change.cover(), cover);
+        joinWithoutWeight =
+                change.joinWithoutWeight() == null ? joinWithoutWeight : change.joinWithoutWeight();
         visibility = change.visibility() == null ? visibility : change.visibility();
         joining = change.joining() == null ? joining : change.joining();
         updatedAt = now;
@@ -141,6 +147,7 @@ public class Space {
                 status,
                 isClosed(),
                 closedReason,
+                joinWithoutWeight,
                 createdAt,
                 updatedAt,
                 version);

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.space;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.picture.PictureChange;
 import com.rechain.dao.user.picture.PictureKey;
@@ -20,6 +21,9 @@ public record SpaceChange(
         @Schema(examples = "We decide what to weave next.", maxLength = 2000)
                 @PlainText(max = 2000, lines = true)
                 @Nullable String about,
+        @Schema(description = "Applies to those who join from now on")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Boolean joinWithoutWeight,
         @Schema(examples = "UNLISTED") @Nullable Visibility visibility,
         @Schema(examples = "REQUEST") @Nullable Joining joining,
         @Schema(

@@ -37,6 +37,8 @@ public class WeightLedger {
             "SELECT settled_through FROM roster WHERE space_id = ? FOR UPDATE";
     private static final String SETTLE =
             "UPDATE roster SET settled_through = ? WHERE space_id = ? AND settled_through < ?";
+    private static final String JOIN_WITHOUT_WEIGHT =
+            "SELECT join_without_weight FROM space WHERE id = ?";
     private static final String APPEND =
             """
             INSERT INTO weight_checkpoint (space_id, account_id, effective_at, weight, source, set_by)
@@ -141,6 +143,14 @@ public class WeightLedger {
                 .with(accountId)
                 .with(at)
                 .first(connection, WeightLedger::checkpoint);
+    }
+
+    /** The weight that a space gives to a new member for whom no admin or invitation names one. */
+    public static Weight ofNewMember(Connection connection, UUID spaceId) throws SQLException {
+        return Sql.of(JOIN_WITHOUT_WEIGHT)
+                .with(spaceId)
+                .first(connection, row -> row.getBoolean(1) ? Weight.ZERO : Weight.ONE)
+                .orElse(Weight.ONE);
     }
 
     /** Reads the column {@code weight} of a row. */

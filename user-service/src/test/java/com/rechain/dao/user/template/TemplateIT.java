@@ -115,8 +115,47 @@ class TemplateIT {
                 .statusCode(400);
     }
 
-    private static UUID founds(Person founder, Map<String, String> choices) {
-        Map<String, String> space = new HashMap<>(choices);
+    @Test
+    void aTokenCommunityGivesWeightForJoiningUnlessItsFounderSaysOtherwise() {
+        UUID space = founds(Person.create(), Map.of("template", "TOKEN_COMMUNITY"));
+
+        fresh().get("/api/v1/spaces/{id}", space)
+                .then()
+                .body("visibility", equalTo("PUBLIC"))
+                .body("joinWithoutWeight", equalTo(false));
+        Person.create().joins(space).then().body("weight", equalTo("1"));
+    }
+
+    @Test
+    void peopleJoinWithoutWeightUntilAnAdminChangesThat() {
+        Person ada = Person.create();
+        Person ben = Person.create();
+        UUID space = founds(ada, Map.of("template", "TOKEN_COMMUNITY", "joinWithoutWeight", true));
+
+        ben.joins(space).then().statusCode(201).body("weight", equalTo("0"));
+        ada.puts(space, ben, Map.of("weight", "500"));
+        ben.asks().post("/api/v1/spaces/{id}/leave", space).then().statusCode(204);
+        ben.joins(space).then().body("weight", equalTo("0"));
+
+        change(ada, space, Map.of("name", "Holders"))
+                .then()
+                .body("joinWithoutWeight", equalTo(true));
+        fresh().get("/api/v1/spaces/{id}", space).then().body("joinWithoutWeight", equalTo(true));
+        ada.asks()
+                .get("/api/v1/users/me/spaces")
+                .then()
+                .body("items[0].space.joinWithoutWeight", equalTo(true))
+                .body("items[0].weight", equalTo("1"));
+        change(ada, space, Map.of("joinWithoutWeight", false)).then().statusCode(200);
+        Person.create().joins(space).then().body("weight", equalTo("1"));
+    }
+
+    private static Response change(Person admin, UUID space, Map<String, Object> fields) {
+        return admin.sends(fields).header("If-Match", "*").patch("/api/v1/spaces/{id}", space);
+    }
+
+    private static UUID founds(Person founder, Map<String, Object> choices) {
+        Map<String, Object> space = new HashMap<>(choices);
         space.put("slug", Person.newHandle());
         space.put("name", "Us");
         Response founded = founder.sends(space).post("/api/v1/spaces");

@@ -73,8 +73,8 @@ public class Roster {
     /**
      * Makes an account a member that is not one now.
      *
-     * @param weight null for the weight that the space gives: 1, or 0 for those who had 0 before or
-     *     were removed
+     * @param weight null for the weight that the space gives: 1, or 0 if people join it without
+     *     weight, and for those who had 0 before or were removed
      * @throws ProblemException if the space is closed or has as many members as it can have
      */
     @Transactional(TxType.MANDATORY)
@@ -85,7 +85,7 @@ public class Roster {
         changes.add(
                 former,
                 Membership.active(spaceId, accountId, role, reason.effectiveAt()),
-                weight == null ? startingWeight(former) : weight,
+                weight == null ? startingWeight(spaceId, former) : weight,
                 reason);
         return member(spaceId, accountId)
                 .orElseThrow(() ->
@@ -109,13 +109,12 @@ public class Roster {
         }
     }
 
-    private Weight startingWeight(@Nullable Membership former) {
-        if (former == null) {
-            return Weight.ONE;
-        }
-        return former.state() == MembershipState.LEFT && !lastOwnWeight(former).isZero()
-                ? Weight.ONE
-                : Weight.ZERO;
+    private Weight startingWeight(UUID spaceId, @Nullable Membership former) {
+        boolean getsWeight =
+                former == null
+                        || (former.state() == MembershipState.LEFT
+                                && !lastOwnWeight(former).isZero());
+        return getsWeight ? primary.call(c -> WeightLedger.ofNewMember(c, spaceId)) : Weight.ZERO;
     }
 
     private Weight lastOwnWeight(Membership former) {

@@ -42,6 +42,12 @@ public record CreateSpaceRequest(
                 @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable Joining joining,
         @Schema(
+                        description =
+                                "true gives new members weight 0 instead of 1, unless an admin or their invitation names a"
+                                        + " weight. By default false, with every template.")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Boolean joinWithoutWeight,
+        @Schema(
                         examples = "ASSOCIATION",
                         description =
                                 "Chooses the first settings, as /api/v1/space-templates explains.")
@@ -71,6 +77,7 @@ public record CreateSpaceRequest(
                 about == null ? "" : about,
                 visibility == null ? Visibility.PUBLIC : visibility,
                 joining == null ? usualJoining() : joining,
+                Boolean.TRUE.equals(joinWithoutWeight),
                 template,
                 timeZone);
     }

@@ -18,5 +18,6 @@ public record NewSpace(
         String about,
         Visibility visibility,
         Joining joining,
+        boolean joinWithoutWeight,
         @Nullable SpaceTemplate template,
         @Nullable String timeZone) {}

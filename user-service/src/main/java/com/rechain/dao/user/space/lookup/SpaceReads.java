@@ -109,6 +109,7 @@ public class SpaceReads {
                 SpaceStatus.valueOf(row.getString("status")),
                 closedReason != null,
                 closedReason,
+                row.getBoolean("join_without_weight"),
                 Columns.instant(row, "created_at"),
                 Columns.instant(row, "updated_at"),
                 row.getLong("version"));

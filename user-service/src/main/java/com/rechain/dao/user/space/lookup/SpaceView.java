@@ -35,6 +35,10 @@ public record SpaceView(
                 boolean closed,
         @Schema(examples = "Sells watches.", description = "Why it is closed")
                 @Nullable String closedReason,
+        @Schema(
+                        description =
+                                "Whether new members get weight 0 instead of 1, unless an admin or their invitation names a weight")
+                boolean joinWithoutWeight,
         Instant createdAt,
         Instant updatedAt,
         @JsonIgnore long version) {}
