@@ -9,6 +9,7 @@ import { TimeZones } from "../parts/form/time-zones";
 import { Page } from "../parts/page/page";
 import { navigate } from "../shell/router";
 import { words } from "../words/words";
+import { visibilityOf } from "./new-space/access";
 import { useFound } from "./new-space/found";
 import { NameAndAddress } from "./new-space/name";
 import { Templates } from "./new-space/templates";
@@ -25,6 +26,13 @@ export default function NewSpace() {
 function Founding() {
   const [kept] = useState(() => readDraft<Values>(DRAFT) ?? {});
   const [joining, setJoining] = useState((kept["joining"] ?? "REQUEST") as Schemas["Joining"]);
+  const [template, setTemplate] = useState(kept["template"]);
+  // A visibility that the founder chose on an earlier visit stays, whatever the template suggests.
+  const own = kept["visibility"] === visibilityOf(kept["template"]) ? undefined : kept["visibility"];
+  const choose = (chosen: Schemas["SpaceTemplateView"]) => {
+    setTemplate(chosen.id);
+    setJoining(chosen.joining);
+  };
   const found = useFound();
   const send = async (values: Values) => {
     const space = await found(values);
@@ -33,10 +41,10 @@ function Founding() {
   return (
     <Page title={text("title")} lead={text("lead")} narrow>
       <Form action={text("found")} onSend={send} draft={DRAFT}>
-        <Templates first={kept["template"]} onChoose={(template) => setJoining(template.joining)} />
+        <Templates first={kept["template"]} onChoose={choose} />
         <NameAndAddress kept={kept} />
         <TextArea name="about" label={text("about")} hint={text("about.hint")} maxLength={2000} />
-        <AccessFields visibility={(kept["visibility"] ?? "PUBLIC") as Schemas["Visibility"]} joining={joining} />
+        <AccessFields visibility={(own ?? visibilityOf(template)) as Schemas["Visibility"]} joining={joining} />
         <Select name="timeZone" label={text("zone")} hint={text("zone.hint")}>
           <TimeZones chosen={kept["timeZone"] ?? null} />
         </Select>

@@ -5,6 +5,7 @@ import type { Schemas } from "../api/types";
 import { useGet } from "../api/use";
 import { Show } from "../parts/loading/loaded";
 import { Skeleton } from "../parts/loading/skeleton";
+import { Notice } from "../parts/page/notice";
 import { Page } from "../parts/page/page";
 import { runs } from "../rules/roles";
 import type { PageProps } from "../shell/router";
@@ -46,6 +47,13 @@ function Steps({ space }: { space: Schemas["Space"] }) {
         <li>
           <h2>{text("invite")}</h2>
           <p class="quiet">{text("invite.hint")}</p>
+          {space.joinWithoutWeight && (
+            <Notice icon="vote">
+              <p>
+                {text("weights")} <a href={`/s/${space.slug}/settings/weights`}>{text("weights.action")}</a>
+              </p>
+            </Notice>
+          )}
           <ShareLink space={space} />
           <Invite space={space} />
         </li>

@@ -12,7 +12,7 @@ import { Section } from "../../parts/page/page";
 import { toast } from "../../parts/window/toast";
 import type { PageProps } from "../../shell/router";
 import { words } from "../../words/words";
-import { AccessFields, accessOf } from "../space/access-fields";
+import { AccessFields, accessOf, StartingWeightField } from "../space/access-fields";
 import { Manage } from "./frame";
 
 const text = words<typeof import("../../words/manage.en.json")>("manage");
@@ -36,7 +36,7 @@ function Profile({ slug }: { slug: string }) {
   };
   const save = async (values: Values) => {
     const { name = "", about = "" } = values;
-    const body = { name, about, ...accessOf(values) };
+    const body = { name, about, ...accessOf(values), joinWithoutWeight: values["startingWeight"] === "0" };
     await api.patch("/api/v1/spaces/{idOrSlug}", { path, body, ifMatch: space.etag });
     toast(text("saved"));
     space.again();
@@ -55,6 +55,7 @@ function Profile({ slug }: { slug: string }) {
               maxLength={2000}
             />
             <AccessFields visibility={now.visibility} joining={now.joining} />
+            <StartingWeightField isZero={now.joinWithoutWeight} />
           </Form>
           <Section title={pictures("pictures")}>
             <PictureField of="logo" hasPicture={now.logo !== null} spaceId={now.id} onChange={(logo) => show({ logo })}>

@@ -6,6 +6,7 @@ import type { Values } from "../../parts/form/form";
 import { explain } from "../../words/problems";
 import { words } from "../../words/words";
 import { accessOf } from "../space/access-fields";
+import { joinsWithoutWeight } from "./access";
 import { tidy } from "./address";
 
 const text = words<typeof import("../../words/new-space.en.json")>("new-space");
@@ -17,6 +18,7 @@ export function useFound(): (values: Values) => Promise<Schemas["Space"]> {
     const { name = "", slug = "", about = "", template, timeZone = "UTC" } = values;
     const body = {
       ...accessOf(values),
+      joinWithoutWeight: joinsWithoutWeight(template),
       name,
       slug: tidy(slug),
       about,

@@ -7,6 +7,7 @@ import { Skeleton } from "../../parts/loading/skeleton";
 import type { Rules } from "../../rules/presets";
 import { delegation, duration, quorum } from "../../rules/voting";
 import { words } from "../../words/words";
+import { joinsWithoutWeight } from "./access";
 
 const text = words<typeof import("../../words/new-space.en.json")>("new-space");
 
@@ -64,6 +65,7 @@ function Brings({ template }: { template: Template }) {
         {sentences.map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
+        {joinsWithoutWeight(template.id) && <li>{text("brings.weight")}</li>}
       </ul>
       <p class="small">{text("brings.later")}</p>
     </div>

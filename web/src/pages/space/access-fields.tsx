@@ -12,22 +12,27 @@ interface Props {
   joining: Schemas["Joining"];
 }
 
-/** Who can see a space, and how people come in. */
-export function AccessFields({ visibility: first, joining }: Props) {
-  const [visibility, setVisibility] = useState<string>(first);
+/** Who can see a space, and how people come in. The fields follow what is suggested until people choose a visibility. */
+export function AccessFields({ visibility: suggested, joining }: Props) {
+  const [own, setOwn] = useState<Schemas["Visibility"] | null>(null);
+  const visibility = own ?? suggested;
   return (
     <>
       <Choices
+        key={suggested}
         name="visibility"
         label={text("visibility")}
-        value={[first]}
-        onChoose={setVisibility}
+        value={[visibility]}
+        onChoose={(value) => setOwn(value as Schemas["Visibility"])}
         options={VISIBILITIES.map((value) => ({
           value,
           label: text(`visibility.${value}`),
           hint: text(`visibility.${value}.hint`),
         }))}
       />
+      <p class="meaning" role="status">
+        {text(`seen.${visibility}`)}
+      </p>
       {visibility !== "PRIVATE" && (
         // The key chooses anew when another way is suggested.
         <Choices
@@ -43,6 +48,22 @@ export function AccessFields({ visibility: first, joining }: Props) {
         />
       )}
     </>
+  );
+}
+
+/** Whether joining gives a vote. */
+export function StartingWeightField({ isZero }: { isZero: boolean }) {
+  return (
+    <Choices
+      name="startingWeight"
+      label={text("weight")}
+      value={[isZero ? "0" : "1"]}
+      options={(["1", "0"] as const).map((value) => ({
+        value,
+        label: text(`weight.${value}`),
+        hint: text(`weight.${value}.hint`),
+      }))}
+    />
   );
 }
 

@@ -50,7 +50,7 @@ export default (data) => {
       data.spaces.push(space);
       data.settings.set(space.id, [settingsFrom(chosen, timeZone)]);
       join(data, space.id, me.id, { role: "OWNER" });
-      return created(space);
+      return created(spaceView(space));
     },
     [`GET ${SPACE}`]: (asked) => spaceView(spaceOf(data, asked)),
     [`PATCH ${SPACE}`]: (asked) => spaceView(Object.assign(runSpaceOf(data, asked), asked.body)),
@@ -80,11 +80,11 @@ export default (data) => {
     },
     [`POST ${SPACE}/join`]: (asked) => {
       const me = signedIn(asked);
-      const { id, joining } = spaceOf(data, asked);
+      const { id, joining, joinWithoutWeight } = spaceOf(data, asked);
       if (joining !== "OPEN") {
         throw new Refusal(409, joining === "REQUEST" ? "joining-by-request" : "joining-by-invitation");
       }
-      return join(data, id, me.id);
+      return join(data, id, me.id, { weight: joinWithoutWeight ? "0" : "1" });
     },
     [`POST ${SPACE}/leave`]: (asked) => {
       const me = signedIn(asked);
