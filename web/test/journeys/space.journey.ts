@@ -176,6 +176,7 @@ describe("a member", () => {
     await page.keyboard.type("tomas");
     await page.getByRole("button", { name: "Tomás Herrera" }).press("Enter");
     await page.getByRole("button", { name: "Remove Tomás Herrera" }).waitFor();
+    expect(await page.getByText("No other member has this name.").count()).toBe(0);
     await expectAccessible(page);
     await page.getByRole("button", { name: "Let them vote for me" }).press("Enter");
 

@@ -32,7 +32,8 @@ export function People({ slug, scope, chosen, onChange }: Props) {
     timer.current = setTimeout(() => setQ(value.trim()), PAUSE);
   };
   const found = useFound(slug, scope, q);
-  const offered = found.filter(({ id }) => id !== account.value?.id && chosen.every((one) => one.id !== id));
+  const others = found?.filter(({ id }) => id !== account.value?.id);
+  const offered = others?.filter(({ id }) => chosen.every((one) => one.id !== id)) ?? [];
   const add = (id: string) => onChange(withPerson(chosen, id));
   return (
     <div class="stack">
@@ -62,7 +63,7 @@ export function People({ slug, scope, chosen, onChange }: Props) {
             onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
           />
           <p class="small quiet" role="status">
-            {q && offered.length === 0 ? text("who.none") : !q && offered.length > 0 ? text("who.trusted") : ""}
+            {q && others?.length === 0 ? text("who.none") : !q && offered.length > 0 ? text("who.trusted") : ""}
           </p>
           <ul class="offered">
             {offered.slice(0, 6).map(({ id, name }) => (
@@ -80,8 +81,8 @@ export function People({ slug, scope, chosen, onChange }: Props) {
   );
 }
 
-/** Members who fit what was typed; else those who vote for most others, of whom only the ids are known. */
-function useFound(slug: string, scope: Scope, q: string): { id: string; name: string | null }[] {
+/** Members who fit what was typed; else those who vote for most others, of whom only the ids are known. Undefined while it loads. */
+function useFound(slug: string, scope: Scope, q: string): { id: string; name: string | null }[] | undefined {
   const path = { idOrSlug: slug };
   const members = useSteady(useGet(q ? "/api/v1/spaces/{idOrSlug}/members" : null, { path, query: { q, limit: 10 } }));
   const { topic, proposalId } = scope;
@@ -90,8 +91,8 @@ function useFound(slug: string, scope: Scope, q: string): { id: string; name: st
     query: { limit: 10, topic: topic || undefined, proposalId },
   });
   return q
-    ? (members.data?.items ?? []).map(({ userId, displayName }) => ({ id: userId, name: displayName }))
-    : (trusted.data?.items ?? []).map(({ userId }) => ({ id: userId, name: null }));
+    ? members.data?.items.map(({ userId, displayName }) => ({ id: userId, name: displayName }))
+    : trusted.data?.items.map(({ userId }) => ({ id: userId, name: null }));
 }
 
 interface ChosenProps {
