@@ -27,6 +27,11 @@ export interface Terms {
   choices: readonly string[];
 }
 
+/** Whether a ballot is shown once more before it is cast. Ticks speak for themselves; ranks, points and costs do not. */
+export function needsReview({ system }: Terms): boolean {
+  return KINDS[system] !== "one" && KINDS[system] !== "several";
+}
+
 export interface BallotProps extends Terms {
   /** Null until something was chosen. */
   value: Choice | null;

@@ -12,7 +12,7 @@ type Step = "up" | "down" | "level" | "remove";
 
 /**
  * Options in an order, the best first. They are put into it by pressing them, and moved by dragging or by buttons. What
- * has changed is said to screen readers, and the focus stays where it was.
+ * has changed is said to screen readers, and the focus goes to what people press next.
  */
 export function Order({ system, rules, choices, value, onChange }: BallotProps) {
   const entries = entriesOf(value);
@@ -41,13 +41,15 @@ export function Order({ system, rules, choices, value, onChange }: BallotProps) 
     change(next, option);
     focus(`${step}-${option}`);
   };
+  const left = choices.map((_, i) => i + 1).filter((option) => !entries.some((entry) => entry.option === option));
   const add = (option: number) => {
     change([...entries, { option, isLevel: false }], option);
-    focus(`up-${option}`);
+    const others = left.filter((one) => one !== option && isFound(labelOf(one)));
+    const next = others.find((one) => one > option) ?? others[0];
+    focus(next === undefined ? `ranked-${option}` : `add-${next}`);
   };
 
   const ranks = ranksOf(entries);
-  const left = choices.map((_, i) => i + 1).filter((option) => !entries.some((entry) => entry.option === option));
   return (
     <div class="order" ref={focus.within}>
       <p class="hidden" role="status">
@@ -56,7 +58,12 @@ export function Order({ system, rules, choices, value, onChange }: BallotProps) 
       {entries.length > 0 && (
         <ol ref={list} aria-label={text("your-order")}>
           {entries.map(({ option, isLevel }, at) => (
-            <li key={option} class={`ranked${isLevel ? " level" : ""}${drag.at === at ? " dragged" : ""}`}>
+            <li
+              key={option}
+              tabIndex={-1}
+              data-focus={`ranked-${option}`}
+              class={`ranked${isLevel ? " level" : ""}${drag.at === at ? " dragged" : ""}`}
+            >
               <span class="grip" aria-hidden="true" onPointerDown={(event) => drag.start(event, at)}>
                 <Icon name="grip" />
               </span>

@@ -1,7 +1,9 @@
 import "../common";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import { account } from "../api/account/session";
 import { useSpace } from "../api/names";
+import type { Problem } from "../api/problem";
 import type { Schemas } from "../api/types";
 import { useGet } from "../api/use";
 import { FilesOf } from "../files/files-of";
@@ -17,6 +19,7 @@ import { Notices } from "./proposal/notices";
 import { Room, useIsPast } from "./proposal/room";
 import { Signatures } from "./proposal/signatures";
 import { isOver, nextChangeOf } from "./proposal/steps";
+import { isLinkToVote, SignInToVote, ToVoteButton, VoteAnchor } from "./proposal/to-vote";
 import { useCircumstances } from "./proposal/use-circumstances";
 import { VotePanel } from "./vote/panel";
 
@@ -31,11 +34,17 @@ export default function ProposalPage({ params: { id = "" } }: PageProps) {
   const loaded = useGet("/api/v1/proposals/{id}", { path: { id } });
   const proposal = loaded.data;
   useFreshState(proposal, loaded.again);
+  const mustSignIn =
+    isLinkToVote() && account.value === null && (loaded.problem as Problem | null)?.code === "not-found";
   return (
     <Page title={proposal?.title ?? text("title")} above={proposal ? <Origin proposal={proposal} /> : "\u00a0"}>
-      <Show of={loaded} waiting={<Room />}>
-        {(data) => <Whole proposal={data} again={loaded.again} />}
-      </Show>
+      {mustSignIn ? (
+        <SignInToVote />
+      ) : (
+        <Show of={loaded} waiting={<Room />}>
+          {(data) => <Whole proposal={data} again={loaded.again} />}
+        </Show>
+      )}
     </Page>
   );
 }
@@ -61,18 +70,19 @@ function Whole({ proposal, again }: { proposal: Schemas["Proposal"]; again(): vo
   const around = useCircumstances(proposal);
   const isDraft = proposal.state === "DRAFT";
   // A link to a comment moves the focus there, which must not wait for the vote.
-  const isLinked = location.hash !== "";
+  const isLinked = location.hash !== "" && !isLinkToVote();
   const vote =
     proposal.state === "SIGNING" ? (
       <Signatures proposal={proposal} around={around} onChange={again} />
     ) : (
-      <div id="vote" tabIndex={-1}>
+      <VoteAnchor title={proposal.title}>
         <VotePanel proposal={proposal} />
-      </div>
+      </VoteAnchor>
     );
   return (
     <FilesOf space={useSpace(proposal.spaceId)} canModerate={around.canModerate}>
       <Facts proposal={proposal} />
+      {proposal.state === "ACTIVE" && <ToVoteButton />}
       <Parts>
         <div class="proposal-main">
           <Notices proposal={proposal} />

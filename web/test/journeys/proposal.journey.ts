@@ -216,7 +216,7 @@ describe("while its parts come late", () => {
       }
       await settle();
       const [jumped, jumps] = await page.evaluate(() => [Reflect.get(window, "jumped"), Reflect.get(window, "jumps")]);
-      expect(jumped, `${part}: ${jumps.join("; ")}`).toBeLessThan(0.05);
+      expect(jumped, `${part}: ${jumps.join("; ")}`).toBeLessThan(part === "the rules of the space" ? 0.01 : 0.05);
       await page.unroute(isIt);
     }
   });

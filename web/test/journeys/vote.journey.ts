@@ -74,13 +74,15 @@ describe("voting", () => {
     await page.getByText("Your vote weighs 12.").waitFor();
     await expectAccessible(page);
 
-    await page.getByRole("button", { name: "Check my vote" }).press("Enter");
+    await page.getByRole("button", { name: "Vote", exact: true }).press("Enter");
     await page.getByText("Please choose an option.").waitFor();
     await page.getByRole("radio", { name: "For" }).focus();
     await page.keyboard.press("ArrowDown");
+    // Enter on an option casts nothing, so the one after it is stored.
+    await page.keyboard.press("ArrowDown");
     await page.keyboard.press("Enter");
-    await page.getByRole("heading", { name: "This will be stored" }).waitFor();
-    await expectAccessible(page);
+    await page.keyboard.press("ArrowUp");
+    await page.keyboard.press("Tab");
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
 
@@ -91,7 +93,6 @@ describe("voting", () => {
 
     await page.getByRole("button", { name: "Change my vote" }).click();
     await page.getByRole("radio", { name: "Abstain" }).check();
-    await page.getByRole("button", { name: "Check my vote" }).click();
     await page.getByRole("button", { name: "Replace my vote" }).click();
     await page.getByText("changed, version 2").waitFor();
     expect(adas(QUAY)).toMatchObject({ choice: 3, revision: 2 });
@@ -100,7 +101,6 @@ describe("voting", () => {
   it("leaves no doubt when the answer is lost: it counts once", async () => {
     const page = await open(pathOf(QUAY), { as: "ada" });
     await page.getByRole("radio", { name: "For" }).check();
-    await page.getByRole("button", { name: "Check my vote" }).click();
     Object.assign(mock().data, { isDown: "after" });
     await page.getByRole("button", { name: "Vote", exact: true }).dblclick();
 
@@ -117,7 +117,6 @@ describe("voting", () => {
   it("finds out after a reload that the vote did arrive", async () => {
     const page = await open(pathOf(QUAY), { as: "ada" });
     await page.getByRole("radio", { name: "For" }).check();
-    await page.getByRole("button", { name: "Check my vote" }).click();
     Object.assign(mock().data, { isDown: "after" });
     await page.getByRole("button", { name: "Vote", exact: true }).click();
     await page.getByText("We do not know yet").waitFor();
@@ -133,7 +132,6 @@ describe("voting", () => {
   it("asks after a reload whether to send a vote that did not arrive", async () => {
     const page = await open(pathOf(QUAY), { as: "ada" });
     await page.getByRole("radio", { name: "Against" }).check();
-    await page.getByRole("button", { name: "Check my vote" }).click();
     Object.assign(mock().data, { isDown: "before" });
     await page.getByRole("button", { name: "Vote", exact: true }).click();
     await page.getByText("We do not know yet").waitFor();
@@ -152,7 +150,6 @@ describe("voting", () => {
   it("sends nothing without a connection, and keeps the choice", async () => {
     const page = await open(pathOf(QUAY), { as: "ada" });
     await page.getByRole("radio", { name: "For" }).check();
-    await page.getByRole("button", { name: "Check my vote" }).click();
     const vote = page.getByRole("button", { name: "Vote", exact: true });
     await vote.waitFor();
     await page.context().setOffline(true);
@@ -227,7 +224,7 @@ describe("voting", () => {
     const page = await open(pathOf(QUAY), { as: "ada", locale: "de" });
 
     await page.getByRole("radio", { name: "Dafür" }).check();
-    await page.getByRole("button", { name: "Stimme prüfen" }).click();
+    await page.getByRole("button", { name: "Abstimmen", exact: true }).click();
 
     await page.locator(".chosen", { hasText: "Dafür" }).waitFor();
     await page.locator(".legend", { hasText: "Enthaltung" }).waitFor();
@@ -254,7 +251,6 @@ describe("the running count", () => {
 
     const ada = await open(pathOf(QUAY), { as: "ada" });
     await ada.getByRole("radio", { name: "For" }).check();
-    await ada.getByRole("button", { name: "Check my vote" }).click();
     await ada.getByRole("button", { name: "Vote", exact: true }).click();
 
     await page.getByText(ballots(33)).waitFor();
@@ -273,9 +269,13 @@ describe("the running count", () => {
 
   it("stays hidden where the rules want it", async () => {
     freeze(QUAY, { rules: { visibility: "HIDDEN_UNTIL_CLOSE" } });
-    const page = await open(pathOf(QUAY), { as: "ada" });
+    const asked: string[] = [];
+    const before = async (one: Page) => one.on("request", (request) => asked.push(request.url()));
+    const page = await open(pathOf(QUAY), { as: "ada", before });
 
     await page.getByText("The count stays hidden until the vote closes").waitFor();
+    expect(asked.filter((url) => /\/(stream|tally)$/.test(url))).toEqual([]);
+    expect(await page.getByText("Who voted how").count()).toBe(0);
     await expectAccessible(page);
   });
 });
@@ -311,7 +311,10 @@ describe.each(SYSTEMS)("%s", (system) => {
 
     await press(page);
     await expectAccessible(page);
-    await page.getByRole("button", { name: "Check my vote" }).click();
+    if (!["basic", "optimistic", "single-choice", "approval"].includes(system)) {
+      await page.getByRole("button", { name: "Continue to step 2 of 2" }).click();
+      await page.getByRole("heading", { name: "Not cast yet. This will be stored" }).waitFor();
+    }
     await page.getByRole("button", { name: "Vote", exact: true }).click();
 
     await stored(page).waitFor();

@@ -24,16 +24,17 @@ async function tabTo(page: Page, target: Locator): Promise<void> {
   throw new Error("No press of Tab leads there");
 }
 
+const cast = (page: Page) => page.getByRole("button", { name: /^(Vote|Replace my vote)$/ });
+
 /** Opens the ballot, also for those who have voted in an earlier run. */
 async function showBallot(page: Page): Promise<void> {
   const change = page.getByRole("button", { name: "Change my vote" });
-  await page.getByRole("button", { name: "Check my vote" }).or(change).waitFor();
+  await cast(page).or(change).waitFor();
   if (await change.isVisible()) {
     await change.click();
   }
 }
 
-const cast = (page: Page) => page.getByRole("button", { name: /^(Vote|Replace my vote)$/ });
 const stored = (page: Page) => page.getByRole("heading", { name: "Your vote counts" });
 
 describe("a member", () => {
@@ -55,14 +56,11 @@ describe("a member", () => {
     await page.getByRole("heading", { name: "Your votes", level: 1 }).waitFor();
     await tabTo(page, page.getByRole("link", { name: QUAY }).first());
     await page.keyboard.press("Enter");
-    await page.getByText(/^Your vote weighs .*\.$/).waitFor();
     await showBallot(page);
     // Tab leads to the option of an earlier vote, and the arrow to the next one.
     const isChosen = (await page.getByRole("radio", { checked: true }).count()) > 0;
     await tabTo(page, page.getByRole("radio", isChosen ? { checked: true } : {}).first());
     await page.keyboard.press("ArrowDown");
-    await page.keyboard.press("Enter");
-    await page.getByRole("heading", { name: "This will be stored" }).waitFor();
     await tabTo(page, cast(page));
     await page.keyboard.press("Enter");
 
@@ -76,7 +74,6 @@ describe("a member", () => {
     await openVote(page, LOFT);
     await showBallot(page);
     await page.getByRole("radio", { checked: false }).first().check();
-    await page.getByRole("button", { name: "Check my vote" }).click();
     // The platform stores the vote, and its answer is lost. Then there is no network at all.
     await page.route("**/api/**", async (route) => {
       if (route.request().method() === "PUT") {
@@ -99,7 +96,7 @@ describe("a member", () => {
     await page.evaluate(() => navigator.serviceWorker.ready);
     await page.reload();
     await openVote(page, QUAY);
-    await page.getByText(/^Your vote weighs .*\.$/).waitFor();
+    await page.locator(".my-vote").getByRole("button").first().waitFor();
     await page.getByText(/have voted/).waitFor();
 
     await page.context().setOffline(true);
@@ -116,14 +113,13 @@ describe("a member", () => {
     expect(await page.locator("html").getAttribute("dir")).toBe("rtl");
     await openVote(page, LOFT);
     const change = page.getByRole("button", { name: "غيّر صوتي" });
-    const check = page.getByRole("button", { name: "راجع صوتي" });
-    await check.or(change).waitFor();
+    const vote = page.getByRole("button", { name: /^(صوّت|استبدل صوتي)$/ });
+    await vote.or(change).waitFor();
     if (await change.isVisible()) {
       await change.tap();
     }
     await page.getByRole("radio", { checked: false }).first().check();
-    await check.tap();
-    await page.getByRole("button", { name: /^(صوّت|استبدل صوتي)$/ }).tap();
+    await vote.tap();
     await page.getByRole("heading", { name: "صوتك محسوب" }).waitFor();
     await expectAccessible(page);
   });

@@ -24,20 +24,8 @@ export function Facts({ proposal }: { proposal: Schemas["Proposal"] }) {
       {labels.map((label) => (
         <Badge key={label}>{label}</Badge>
       ))}
-      {state === "ACTIVE" && (
-        <button type="button" class="button small" onClick={goToVote}>
-          {text("to-vote")}
-        </button>
-      )}
     </div>
   );
-}
-
-/** Scrolls there and takes the focus along. */
-function goToVote(): void {
-  const vote = document.getElementById("vote");
-  vote?.scrollIntoView();
-  vote?.focus({ preventScroll: true });
 }
 
 function When({ proposal: { state, startsAt, endsAt } }: { proposal: Schemas["Proposal"] }) {

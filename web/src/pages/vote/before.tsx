@@ -1,20 +1,18 @@
-import { account } from "../../api/account/session";
-import { useSpace } from "../../api/names";
 import type { Schemas } from "../../api/types";
 import { Section } from "../../parts/page/page";
 import { RelativeTime } from "../../parts/text/time";
-import { useStore } from "../../store";
 import { choiceName } from "../../words/choices";
 import { formatNumber } from "../../words/numbers";
 import { words } from "../../words/words";
+import { useVoter } from "./voter";
 
 const text = words<typeof import("../../words/vote.en.json")>("vote");
 
 /** Before the vote opens: what there will be to choose, and who votes for me if I do not. */
 export function Before({ proposal }: { proposal: Schemas["Proposal"] }) {
-  const { id, choices, rules, startsAt, spaceId } = proposal;
-  const isMember = useStore(account) !== null;
-  const slug = useSpace(spaceId)?.slug;
+  const { id, choices, rules, startsAt } = proposal;
+  const voter = useVoter();
+  const slug = voter.space?.slug;
   const costs = rules?.method?.costs;
   return (
     <Section title={text("before")}>
@@ -30,7 +28,7 @@ export function Before({ proposal }: { proposal: Schemas["Proposal"] }) {
             </li>
           ))}
         </ul>
-        {isMember && slug && (
+        {voter.id !== null && slug && (
           <p class="quiet">
             {text("before.away")} <a href={`/s/${slug}/vote/give?proposal=${id}`}>{text("before.give")}</a>
           </p>

@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { account } from "../../api/account/session";
 import type { Schemas } from "../../api/types";
 import { useGet } from "../../api/use";
 import { Failure } from "../../parts/loading/failure";
@@ -7,12 +6,13 @@ import { Skeleton } from "../../parts/loading/skeleton";
 import { Section } from "../../parts/page/page";
 import { SignInLink } from "../../parts/page/sign-in-link";
 import { Icon } from "../../parts/picture/icon";
-import { useStore } from "../../store";
 import { words } from "../../words/words";
 import { BallotForm } from "./cast/ballot-form";
 import { forget, isStored, type Sent, unanswered } from "./cast/cast";
 import { Lost } from "./cast/lost";
+import { NextVote } from "./next-vote";
 import { Stored } from "./stored";
+import { useBallotName, useVoter } from "./voter";
 import { Weight } from "./weight";
 
 const text = words<typeof import("../../words/vote.en.json")>("vote");
@@ -21,19 +21,17 @@ interface Props {
   proposal: Schemas["Proposal"];
   /** Called when nothing more is loaded. */
   onReady(): void;
+  /** Called when a ballot was stored. */
+  onCast(revision: number): void;
 }
 
 /** My part of an open vote: the ballot, or what is stored of me. */
-export function MyVote({ proposal, onReady }: Props) {
-  const me = useStore(account);
+export function MyVote(props: Props) {
+  const { id } = useVoter();
   return (
     <Section title={text("title")}>
       <div class="card my-vote">
-        {me === null ? (
-          <Guest onReady={onReady} />
-        ) : (
-          <Mine key={me.id} proposal={proposal} userId={me.id} onReady={onReady} />
-        )}
+        {id === null ? <Guest onReady={props.onReady} /> : <Mine key={id} {...props} userId={id} />}
       </div>
     </Section>
   );
@@ -54,13 +52,16 @@ function Guest({ onReady }: Pick<Props, "onReady">) {
 /** What is stored on the server; null if nothing is. */
 type Ballot = Pick<Schemas["MyBallot"], "choice" | "reason" | "receipt" | "weight">;
 
-function Mine({ proposal, userId, onReady }: Props & { userId: string }) {
+function Mine({ proposal, userId, onReady, onCast }: Props & { userId: string }) {
   const { id } = proposal;
+  const { hasOnlyLink } = useVoter();
+  const name = useBallotName(id);
   const voter = useGet("/api/v1/proposals/{id}/electorate/{userId}", { path: { id, userId } });
-  const stored = useGet("/api/v1/proposals/{id}/ballot", { path: { id } });
+  // The key is not sent. It keeps apart the cached ballots of people who open their links in the same tab.
+  const stored = useGet("/api/v1/proposals/{id}/ballot", { path: { id }, key: userId });
   const [cast, setCast] = useState<Ballot | null>(null);
   const [isChanging, setChanging] = useState(false);
-  const [lost, setLost] = useState<Sent | null>(() => unanswered(id));
+  const [lost, setLost] = useState<Sent | null>(() => unanswered(name));
   const ballot = cast ?? stored.data;
   const isKnown = ballot !== null || isNotFound(stored.problem);
 
@@ -68,10 +69,10 @@ function Mine({ proposal, userId, onReady }: Props & { userId: string }) {
   const hasArrived = lost !== null && isStored(lost, stored.data);
   useEffect(() => {
     if (hasArrived) {
-      forget(id);
+      forget(name);
       setLost(null);
     }
-  }, [id, hasArrived]);
+  }, [name, hasArrived]);
 
   const isWaiting = voter.data === null ? voter.problem === null : !isKnown && stored.problem === null;
   useReady(!isWaiting, onReady);
@@ -95,6 +96,7 @@ function Mine({ proposal, userId, onReady }: Props & { userId: string }) {
     setCast({ choice: receipt.choice, reason, receipt, weight: receipt.weight });
     setChanging(false);
     setLost(null);
+    onCast(receipt.revision);
     // So that coming back to this page does not show the last one first.
     stored.again();
   };
@@ -105,7 +107,9 @@ function Mine({ proposal, userId, onReady }: Props & { userId: string }) {
     <>
       <Weight voter={voter.data} hasVoted={ballot !== null} />
       {ballot !== null && !isChanging ? (
-        <Stored proposal={proposal} ballot={ballot} isNew={cast !== null} onChange={() => setChanging(true)} />
+        <Stored proposal={proposal} ballot={ballot} isNew={cast !== null} onChange={() => setChanging(true)}>
+          {cast !== null && !hasOnlyLink && <NextVote after={id} />}
+        </Stored>
       ) : (
         <BallotForm
           proposal={proposal}

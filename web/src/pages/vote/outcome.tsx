@@ -12,12 +12,12 @@ import { ResultView } from "../../results/result";
 import { useStore } from "../../store";
 import { words } from "../../words/words";
 import { Stored } from "./stored";
+import { WhoVotedHow } from "./who-voted-how";
 
 const text = words<typeof import("../../words/vote.en.json")>("vote");
 /** Counting takes a few seconds. */
 const AGAIN = 4000;
 
-const Ballots = later(() => import("./ballots"), [], <Skeleton />);
 const Delegated = later(() => import("./delegated"), [], <Skeleton />);
 
 /** The certified result, and what became of my vote. */
@@ -58,7 +58,7 @@ export function Outcome({ proposal }: { proposal: Schemas["Proposal"] }) {
         {mine.data && (
           <Fold title={text("mine")}>{() => mine.data && <Stored proposal={proposal} ballot={mine.data} />}</Fold>
         )}
-        {data && <Fold title={text("all-votes")}>{() => <Ballots proposal={proposal} />}</Fold>}
+        {data && <WhoVotedHow proposal={proposal} />}
         {data && rules?.delegation?.depth !== "0" && (
           <Fold title={text("delegated")}>{() => <Delegated proposal={proposal} />}</Fold>
         )}

@@ -3,7 +3,8 @@ import { Skeleton } from "../../parts/loading/skeleton";
 
 /**
  * The vote on the page of a proposal: how much my vote weighs, the ballot, the running tally, and in the end the result. It
- * brings its own words and is loaded when people come near it: `<VotePanel proposal={proposal} />`.
+ * brings its own words and is loaded when people come near it: `<VotePanel proposal={proposal} />`. With `voter`, it
+ * votes as the holder of a personal link.
  */
 export const VotePanel = later(
   () => import("./vote"),

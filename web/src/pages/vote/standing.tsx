@@ -11,7 +11,7 @@ import { Scores } from "../../results/result";
 import { ofTally } from "../../results/shown";
 import { choiceName } from "../../words/choices";
 import { words } from "../../words/words";
-import { termsOf } from "./terms";
+import { isSealed, termsOf } from "./terms";
 
 const text = words<typeof import("../../words/vote.en.json")>("vote");
 /** Screen readers hear of changes this often, however many votes come in. */
@@ -25,11 +25,10 @@ interface Props {
 /** How the vote stands right now. */
 export function Standing({ proposal, live: { tally, problem } }: Props) {
   const { system, rules } = termsOf(proposal);
-  const isHidden = (problem as { code?: string } | null)?.code === "result-sealed";
   return (
     <Section title={text("standing")}>
       <div class="card stack">
-        {isHidden ? (
+        {isSealed(proposal) ? (
           <p class="row">
             <Icon name="clock" />
             <span>{text("standing.hidden")}</span>

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { Schemas } from "../../api/types";
 import { Chosen } from "../../ballots/chosen";
@@ -19,10 +20,12 @@ interface Props {
   isNew?: boolean;
   /** Left out once the vote is over. */
   onChange?: () => void;
+  /** The next step. */
+  children?: ComponentChildren;
 }
 
 /** My vote as it is stored, with the receipt that proves it. */
-export function Stored({ proposal, ballot, isNew = false, onChange }: Props) {
+export function Stored({ proposal, ballot, isNew = false, onChange, children }: Props) {
   const { receipt, reason, choice } = ballot;
   const heading = useRef<HTMLHeadingElement>(null);
   const isFinal = useIsFinal(proposal);
@@ -50,6 +53,7 @@ export function Stored({ proposal, ballot, isNew = false, onChange }: Props) {
           {receipt.revision > 1 && ` · ${text("revision", { revision: receipt.revision })}`}
         </p>
       </div>
+      {children}
       <div class="row">
         <button type="button" class="button small" onClick={save}>
           <Icon name="download" />

@@ -7,10 +7,17 @@ import { words } from "../../words/words";
 
 const text = words<typeof import("../../words/vote.en.json")>("vote");
 
-/** How much my vote weighs and why: what is my own, what others gave me, and who votes for me if I do not. */
+/**
+ * How much my vote weighs and why: what is my own, what others gave me, and who votes for me if I do not. One vote of my own
+ * needs no explanation.
+ */
 export function Weight({ voter, hasVoted }: { voter: Schemas["VoterView"]; hasVoted: boolean }) {
   const { ownWeight, receivedWeight, overriddenWeight, weight, received, given, userId } = voter;
   const back = BigInt(overriddenWeight ?? 0);
+  const delegates = given.length > 0 && !hasVoted ? <Given flows={given} /> : null;
+  if (weight === "1" && received.length === 0) {
+    return delegates;
+  }
   return (
     <div class="weight">
       <p class="weighs">{text.with("weighs", { weight: <strong>{formatNumber(weight)}</strong> })}</p>
@@ -22,7 +29,7 @@ export function Weight({ voter, hasVoted }: { voter: Schemas["VoterView"]; hasVo
       ) : (
         <p class="quiet">{text("weight.own")}</p>
       )}
-      {given.length > 0 && !hasVoted && <Given flows={given} />}
+      {delegates}
       {received.length > 0 && (
         <Fold title={text("weight.who")}>
           {() => <Delegation delegateId={userId} flows={received} Who={Who} vote={text("weight.you")} />}

@@ -1,4 +1,3 @@
-import { account } from "../../../api/account/session";
 import { api, newKey } from "../../../api/client";
 import type { Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
@@ -14,11 +13,11 @@ export interface Sent {
 }
 
 /** It is kept in the browser until there is an answer, so that a reload or a closed window leaves no doubt. */
-const placeOf = (proposalId: string) => `sent-ballot/${proposalId}`;
+const placeOf = (name: string) => `sent-ballot/${name}`;
 
-/** The ballot of an earlier visit that never got an answer; null if there is none. */
-export function unanswered(proposalId: string): Sent | null {
-  return account.value === null ? null : readDraft<Sent>(placeOf(proposalId));
+/** The ballot of an earlier visit that never got an answer; null if there is none. `name` is from `useBallotName`. */
+export function unanswered(name: string): Sent | null {
+  return readDraft<Sent>(placeOf(name));
 }
 
 export function prepare(choice: Schemas["Choice"], reason: string): Sent {
@@ -26,17 +25,17 @@ export function prepare(choice: Schemas["Choice"], reason: string): Sent {
 }
 
 /** Sends a ballot. What it throws with `isPassing` leaves open whether it was stored: send the same again. */
-export async function send(proposalId: string, sent: Sent): Promise<Schemas["Receipt"]> {
-  writeDraft(placeOf(proposalId), sent);
+export async function send(proposalId: string, sent: Sent, name = proposalId): Promise<Schemas["Receipt"]> {
+  writeDraft(placeOf(name), sent);
   try {
     const { choice, reason, key } = sent;
     const path = { id: proposalId };
     const { data } = await api.put("/api/v1/proposals/{id}/ballot", { path, body: { choice, reason }, key });
-    removeDraft(placeOf(proposalId));
+    removeDraft(placeOf(name));
     return data;
   } catch (cause) {
     if (!isOpen(cause as Problem)) {
-      removeDraft(placeOf(proposalId));
+      removeDraft(placeOf(name));
     }
     throw cause;
   }
@@ -47,8 +46,8 @@ export function isOpen({ isPassing, status }: Problem): boolean {
   return isPassing || status === 500 || status === undefined;
 }
 
-export function forget(proposalId: string): void {
-  removeDraft(placeOf(proposalId));
+export function forget(name: string): void {
+  removeDraft(placeOf(name));
 }
 
 /** Whether a stored ballot is the one that was sent. */

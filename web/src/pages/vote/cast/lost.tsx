@@ -3,6 +3,7 @@ import { Chosen } from "../../../ballots/chosen";
 import { useExplain } from "../../../words/problems";
 import { words } from "../../../words/words";
 import { termsOf } from "../terms";
+import { useBallotName } from "../voter";
 import { forget, type Sent } from "./cast";
 import { Unsure } from "./unsure";
 import { useCast } from "./use-cast";
@@ -20,8 +21,9 @@ interface Props {
 export function Lost({ proposal, sent, onStored, onDrop }: Props) {
   const explain = useExplain();
   const { casting, cast, again } = useCast(proposal.id, (receipt) => onStored(receipt, sent.reason));
+  const name = useBallotName(proposal.id);
   const drop = () => {
-    forget(proposal.id);
+    forget(name);
     onDrop();
   };
   return (

@@ -2,6 +2,7 @@ import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import type { Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import type { Explained } from "../../../words/problems";
+import { useBallotName } from "../voter";
 import { isOpen, type Sent, send } from "./cast";
 
 /** How long to wait before each further attempt, in seconds. */
@@ -20,6 +21,7 @@ export type Casting =
  */
 export function useCast(proposalId: string, onStored: (receipt: Schemas["Receipt"], sent: Sent) => void) {
   const [casting, setCasting] = useState<Casting>({ name: "idle" });
+  const name = useBallotName(proposalId);
   const sent = useRef<Sent | null>(null);
   const attempts = useRef(0);
   const isBusy = useRef(false);
@@ -34,7 +36,7 @@ export function useCast(proposalId: string, onStored: (receipt: Schemas["Receipt
     // What is said stays while it is asked again, so that nothing flickers.
     setCasting(attempts.current === 0 ? { name: "sending" } : { name: "unsure", wait: 0, isAsking: true });
     try {
-      done.current(await send(proposalId, sent.current), sent.current);
+      done.current(await send(proposalId, sent.current, name), sent.current);
     } catch (cause) {
       const problem = cause as Problem;
       const wait = problem.retryAfter ?? WAITS[Math.min(attempts.current++, WAITS.length - 1)] ?? 30;
@@ -42,7 +44,7 @@ export function useCast(proposalId: string, onStored: (receipt: Schemas["Receipt
     } finally {
       isBusy.current = false;
     }
-  }, [proposalId]);
+  }, [proposalId, name]);
 
   useEffect(() => {
     if (casting.name !== "unsure" || casting.isAsking) {
