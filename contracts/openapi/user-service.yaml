@@ -95,7 +95,8 @@ components:
           examples:
           - "1"
           pattern: "^(0|[1-9][0-9]{0,37})$"
-          description: "By default 1, or 0 for a person who had 0 before or was removed"
+          description: "By default 1; 0 in a space with joinWithoutWeight, and for\
+            \ a person who had 0 before or was removed"
     AskRequest:
       type: object
       description: "Without a message, send {}."
@@ -356,6 +357,10 @@ components:
           - REQUEST
           description: "Who may join. By default the template decides, or everyone\
             \ may."
+        joinWithoutWeight:
+          type: boolean
+          description: "true gives new members weight 0 instead of 1, unless an admin\
+            \ or their invitation names a weight. By default false, with every template."
         template:
           $ref: "#/components/schemas/SpaceTemplate"
           type: string
@@ -2013,8 +2018,8 @@ components:
           description: When the delegations end. Without it they do not expire
     PutMemberRequest:
       type: object
-      description: Fields that are left out stay as they are. A new member has the
-        role MEMBER and weight 1 by default.
+      description: "Fields that are left out stay as they are. A new member has the\
+        \ role MEMBER and weight 1 by default, or 0 in a space with joinWithoutWeight."
       properties:
         role:
           $ref: "#/components/schemas/Role"
@@ -2270,6 +2275,7 @@ components:
       - status
       - closed
       - closedReason
+      - joinWithoutWeight
       - createdAt
       - updatedAt
       properties:
@@ -2319,6 +2325,10 @@ components:
           examples:
           - Sells watches.
           description: Why it is closed
+        joinWithoutWeight:
+          type: boolean
+          description: "Whether new members get weight 0 instead of 1, unless an admin\
+            \ or their invitation names a weight"
         createdAt:
           $ref: "#/components/schemas/Instant"
         updatedAt:
@@ -2339,6 +2349,9 @@ components:
           examples:
           - We decide what to weave next.
           maxLength: 2000
+        joinWithoutWeight:
+          type: boolean
+          description: Applies to those who join from now on
         visibility:
           $ref: "#/components/schemas/Visibility"
           type: string
@@ -9232,8 +9245,8 @@ paths:
     post:
       summary: Join a space
       description: "I become a member with weight 1, or with the role and weight of\
-        \ my invitation. Who had weight 0 before gets 0 again. Joining again changes\
-        \ nothing."
+        \ my invitation. Who had weight 0 before gets 0 again, and so does everyone\
+        \ in a space with joinWithoutWeight. Joining again changes nothing."
       tags:
       - spaces
       parameters:

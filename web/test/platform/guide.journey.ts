@@ -62,7 +62,7 @@ it("a member votes on a phone, and everybody sees the result", async () => {
 
   const phone = await open("/s/harbour", { as: "tomas", ...PHONE });
   await phone.getByRole("link", { name: "Choose what the old sail loft becomes" }).first().click();
-  await phone.getByText(/^Your vote weighs .*\.$/).waitFor();
+  await phone.locator(".my-vote").getByRole("button").first().waitFor();
   await phone.locator(".my-vote").scrollIntoViewIfNeeded();
   await picture(phone, "vote");
 

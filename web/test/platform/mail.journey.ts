@@ -51,7 +51,6 @@ it("a member follows the mail about a vote to the ballot, and votes", async () =
   await dialog.getByLabel("Password", { exact: true }).fill(PASSWORD);
   await dialog.getByRole("button", { name: "Sign in", exact: true }).click();
   await page.getByRole("radio", { name: "For" }).check();
-  await button(page, "Check my vote").click();
   await button(page, "Vote").click();
   await page.getByRole("heading", { name: "Your vote counts" }).waitFor();
 }, 600_000);

@@ -2492,7 +2492,7 @@ export interface paths {
         put?: never;
         /**
          * Join a space
-         * @description I become a member with weight 1, or with the role and weight of my invitation. Who had weight 0 before gets 0 again. Joining again changes nothing.
+         * @description I become a member with weight 1, or with the role and weight of my invitation. Who had weight 0 before gets 0 again, and so does everyone in a space with joinWithoutWeight. Joining again changes nothing.
          */
         post: {
             parameters: {
@@ -3831,7 +3831,7 @@ export interface components {
              */
             role: components["schemas"]["Role"];
             /**
-             * @description By default 1, or 0 for a person who had 0 before or was removed
+             * @description By default 1; 0 in a space with joinWithoutWeight, and for a person who had 0 before or was removed
              * @example 1
              */
             weight?: string;
@@ -3940,6 +3940,8 @@ export interface components {
              * @example REQUEST
              */
             joining?: components["schemas"]["Joining"];
+            /** @description true gives new members weight 0 instead of 1, unless an admin or their invitation names a weight. By default false, with every template. */
+            joinWithoutWeight?: boolean;
             /** @example Friends of Analytical Engines */
             name: string;
             /** @example analytical-engines */
@@ -4745,7 +4747,7 @@ export interface components {
             expiresAt?: string;
             scope: components["schemas"]["DelegationScope"];
         };
-        /** @description Fields that are left out stay as they are. A new member has the role MEMBER and weight 1 by default. */
+        /** @description Fields that are left out stay as they are. A new member has the role MEMBER and weight 1 by default, or 0 in a space with joinWithoutWeight. */
         PutMemberRequest: {
             /** @example MODERATOR */
             role?: components["schemas"]["Role"];
@@ -4882,6 +4884,8 @@ export interface components {
             createdAt: components["schemas"]["Instant"];
             id: components["schemas"]["UUID"];
             joining: components["schemas"]["Joining"];
+            /** @description Whether new members get weight 0 instead of 1, unless an admin or their invitation names a weight */
+            joinWithoutWeight: boolean;
             /**
              * @description The key of a picture. It is at /images/{key}; that of a private space has a signed address
              * @example mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
@@ -4906,6 +4910,8 @@ export interface components {
             cover?: string | null;
             /** @example REQUEST */
             joining?: components["schemas"]["Joining"];
+            /** @description Applies to those who join from now on */
+            joinWithoutWeight?: boolean;
             /**
              * @description The key of a picture that was uploaded to the space. Null removes the logo
              * @example mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
