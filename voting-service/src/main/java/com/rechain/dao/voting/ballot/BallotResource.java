@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.ballot;
 
+import com.rechain.dao.platform.auth.Caller;
 import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.idempotency.IdempotentRequest;
 import com.rechain.dao.tally.json.Fault;
@@ -113,11 +114,17 @@ public class BallotResource {
             @PathParam("id") UUID proposalId,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             BallotRequest request) {
-        UUID voterId = caller.require().userId();
+        Caller voter = caller.require();
+        UUID voterId = voter.userId();
         return box(proposalId, voterId)
                 .thenCompose(box ->
                         box.isPresent()
-                                ? ballots.submit(box.get(), voterId, request, key)
+                                ? ballots.submit(
+                                                box.get(),
+                                                voterId,
+                                                request,
+                                                key,
+                                                voter.hasBallotLink())
                                         .thenApply(this::response)
                                 : CompletableFuture.completedStage(BoxResponses.noProposal()))
                 // A copy, which is canceled if the client disconnects; the ballot is still written.

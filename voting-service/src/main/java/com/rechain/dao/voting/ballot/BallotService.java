@@ -68,15 +68,18 @@ public class BallotService {
      * Casts a ballot. If the outcome has a receipt, the ballot is stored durably. Never blocks.
      *
      * @param key the request's idempotency key, if it has one
+     * @param byLink whether the caller has only the personal link of a mail
      */
     public CompletionStage<SubmitOutcome> submit(
-            Box box, UUID voterId, BallotRequest request, @Nullable String key) {
+            Box box, UUID voterId, BallotRequest request, @Nullable String key, boolean byLink) {
         return switch (box.check(request.choice())) {
             case BallotCheck.Invalid(Fault broken) ->
                     CompletableFuture.completedStage(new Invalid(broken));
-            case BallotCheck.Valid(Choice choice) ->
-                    writer.cast(cast(box, voterId, choice, request.reason(), key))
-                            .thenApply(response -> decided(box, response));
+            case BallotCheck.Valid(Choice choice) -> {
+                Cast cast = cast(box, voterId, choice, request.reason(), key);
+                yield writer.cast(byLink ? cast.withLink() : cast)
+                        .thenApply(response -> decided(box, response));
+            }
         };
     }
 

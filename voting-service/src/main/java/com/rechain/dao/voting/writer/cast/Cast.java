@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param nonce 32 random hexadecimal digits
  * @param request the request's idempotency key, if it has one
  * @param traceparent the trace that the ballot's event belongs to
+ * @param byLink whether it was cast with the personal link of a mail
  */
 public record Cast(
         Box box,
@@ -28,7 +29,8 @@ public record Cast(
         Instant receivedAt,
         String nonce,
         @Nullable KeyedRequest request,
-        @Nullable String traceparent) {
+        @Nullable String traceparent,
+        boolean byLink) {
 
     public Cast(
             Box box,
@@ -47,7 +49,23 @@ public record Cast(
                 receivedAt,
                 Nonces.next(),
                 request,
-                traceparent);
+                traceparent,
+                false);
+    }
+
+    /** The same ballot, cast with the personal link of a mail. */
+    public Cast withLink() {
+        return new Cast(
+                box,
+                voterId,
+                choice,
+                reason,
+                reasonHash,
+                receivedAt,
+                nonce,
+                request,
+                traceparent,
+                true);
     }
 
     /** The same ballot, with an event that belongs to the trace of {@code step}. */
@@ -57,7 +75,16 @@ public record Cast(
 
     private Cast under(String parent) {
         return new Cast(
-                box, voterId, choice, reason, reasonHash, receivedAt, nonce, request, parent);
+                box,
+                voterId,
+                choice,
+                reason,
+                reasonHash,
+                receivedAt,
+                nonce,
+                request,
+                parent,
+                byLink);
     }
 
     public BallotKey key() {

@@ -3,21 +3,26 @@ package com.rechain.dao.voting.writer.decision;
 import com.rechain.dao.platform.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.voting.writer.decision.BatchPlan.Recorded;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The events of a batch: first one for each recorded ballot, then one for each ballot that lost
- * weight.
+ * weight, then one for each that was cast with the link of a mail.
  */
 public final class BatchEvents {
     private BatchEvents() {}
 
     public static List<OutboxMessage> of(BatchPlan plan) {
-        return Stream.concat(
-                        plan.recorded().stream().map(BatchEvents::recorded),
-                        plan.overrides().ballots().stream().map(BatchEvents::reweighted))
-                .toList();
+        List<OutboxMessage> events = new ArrayList<>(plan.recorded().size());
+        plan.recorded().forEach(ballot -> events.add(recorded(ballot)));
+        plan.overrides().ballots().forEach(ballot -> events.add(reweighted(ballot)));
+        for (Recorded ballot : plan.recorded()) {
+            if (ballot.cast().byLink()) {
+                events.add(BallotCastByLink.of(ballot));
+            }
+        }
+        return events;
     }
 
     private static OutboxMessage recorded(Recorded ballot) {
