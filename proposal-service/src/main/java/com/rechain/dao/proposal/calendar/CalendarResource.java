@@ -30,6 +30,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -51,6 +52,7 @@ public class CalendarResource {
     private final SpaceDirectory spaces;
     private final SpacePermissions permissions;
     private final CurrentCaller caller;
+    private final String publicUrl;
 
     CalendarResource(
             CalendarReads votes,
@@ -58,13 +60,15 @@ public class CalendarResource {
             ProposalAccess access,
             SpaceDirectory spaces,
             SpacePermissions permissions,
-            CurrentCaller caller) {
+            CurrentCaller caller,
+            @ConfigProperty(name = "dao.public-url") String publicUrl) {
         this.votes = votes;
         this.addresses = addresses;
         this.access = access;
         this.spaces = spaces;
         this.permissions = permissions;
         this.caller = caller;
+        this.publicUrl = publicUrl.replaceAll("/+$", "");
     }
 
     @GET
@@ -163,7 +167,8 @@ public class CalendarResource {
     }
 
     private Response calendar(SpaceReference space, @Nullable String ifNoneMatch) {
-        byte[] text = CalendarText.of(space.name(), votes.votes(space.id())).getBytes(UTF_8);
+        byte[] text =
+                CalendarText.of(space.name(), votes.votes(space.id()), publicUrl).getBytes(UTF_8);
         String etag = Etags.of(text);
         Response.ResponseBuilder response =
                 IfNoneMatch.names(ifNoneMatch, etag)

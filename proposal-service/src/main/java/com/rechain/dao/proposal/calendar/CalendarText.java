@@ -18,8 +18,12 @@ final class CalendarText {
 
     private CalendarText() {}
 
-    /** The calendar of a space with this name. */
-    static String of(String space, List<CalendarVote> votes) {
+    /**
+     * The calendar of a space with this name.
+     *
+     * @param publicUrl where people reach the web app, without a slash at the end
+     */
+    static String of(String space, List<CalendarVote> votes, String publicUrl) {
         CalendarText calendar = new CalendarText();
         calendar.line("BEGIN", "VCALENDAR");
         calendar.line("VERSION", "2.0");
@@ -28,12 +32,12 @@ final class CalendarText {
         calendar.line("NAME", escaped(space));
         calendar.line("X-WR-CALNAME", escaped(space));
         calendar.line("REFRESH-INTERVAL;VALUE=DURATION", "PT1H");
-        votes.forEach(calendar::vote);
+        votes.forEach(vote -> calendar.vote(vote, publicUrl + "/p/" + vote.proposalId()));
         calendar.line("END", "VCALENDAR");
         return calendar.text.toString();
     }
 
-    private void vote(CalendarVote vote) {
+    private void vote(CalendarVote vote, String url) {
         line("BEGIN", "VEVENT");
         line("UID", vote.proposalId().toString());
         line("DTSTAMP", time(vote.updatedAt()));
@@ -42,6 +46,9 @@ final class CalendarText {
         line("DTSTART", time(vote.startsAt()));
         line("DTEND", time(vote.endsAt()));
         line("SUMMARY", escaped(vote.title()));
+        line("URL", url);
+        // Some apps do not show the URL.
+        line("DESCRIPTION", escaped(url));
         line("STATUS", vote.canceled() ? "CANCELLED" : "CONFIRMED");
         // A vote that lasts for days does not make a person busy.
         line("TRANSP", "TRANSPARENT");

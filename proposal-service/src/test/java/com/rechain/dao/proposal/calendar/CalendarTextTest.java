@@ -13,7 +13,7 @@ class CalendarTextTest {
 
     @Test
     void aVoteIsAnEventFromItsStartToItsEnd() {
-        assertThat(CalendarText.of("Harbour", List.of(vote("Fund the library", false))))
+        assertThat(calendar(vote("Fund the library", false)))
                 .isEqualTo(
                         """
                         BEGIN:VCALENDAR
@@ -30,6 +30,8 @@ class CalendarTextTest {
                         DTSTART:20260501T100000Z
                         DTEND:20260508T100000Z
                         SUMMARY:Fund the library
+                        URL:https://dao.example/p/0199d3a0-0000-7000-8000-000000000001
+                        DESCRIPTION:https://dao.example/p/0199d3a0-0000-7000-8000-000000000001
                         STATUS:CONFIRMED
                         TRANSP:TRANSPARENT
                         END:VEVENT
@@ -40,13 +42,12 @@ class CalendarTextTest {
 
     @Test
     void aCanceledVoteIsMarked() {
-        assertThat(CalendarText.of("Harbour", List.of(vote("Fund the library", true))))
-                .contains("\r\nSTATUS:CANCELLED\r\n");
+        assertThat(calendar(vote("Fund the library", true))).contains("\r\nSTATUS:CANCELLED\r\n");
     }
 
     @Test
     void charactersWithAMeaningAreEscaped() {
-        assertThat(CalendarText.of("Harbour", List.of(vote("Roof, walls; \\ doors", false))))
+        assertThat(calendar(vote("Roof, walls; \\ doors", false)))
                 .contains("\r\nSUMMARY:Roof\\, walls\\; \\\\ doors\r\n");
     }
 
@@ -54,11 +55,15 @@ class CalendarTextTest {
     void longLinesAreFoldedBetweenCharacters() {
         String title = "Ein größeres Dach für die Hafenbücherei 🏛 ".repeat(4).strip();
 
-        String calendar = CalendarText.of("Harbour", List.of(vote(title, false)));
+        String calendar = calendar(vote(title, false));
 
         assertThat(calendar.split("\r\n", -1))
                 .allSatisfy(line -> assertThat(line.getBytes(UTF_8)).hasSizeLessThanOrEqualTo(75));
         assertThat(calendar.replace("\r\n ", "")).contains("\r\nSUMMARY:" + title + "\r\n");
+    }
+
+    private static String calendar(CalendarVote vote) {
+        return CalendarText.of("Harbour", List.of(vote), "https://dao.example");
     }
 
     private static CalendarVote vote(String title, boolean canceled) {

@@ -79,6 +79,24 @@ class VotingEventsIT {
     }
 
     @Test
+    void aBallotThatWasCastByLinkIsPassedOn() {
+        UUID id = UUID.randomUUID();
+        String ballot =
+                "{\"proposalId\":\"%s\",\"spaceId\":\"%s\",\"voterId\":\"%s\",\"castAt\":\"2026-05-01T10:00:00Z\"}"
+                        .formatted(id, UUID.randomUUID(), UUID.randomUUID());
+
+        new FakeServiceEvents(backing)
+                .send("voting-events", UUID.randomUUID(), "ballot.cast-by-link.v1", id, ballot);
+
+        String passed =
+                new KafkaProbe(backing)
+                        .await("proposal-events", "proposal.voted-by-link.v1", id)
+                        .value();
+        EventContract.assertKept("proposal.voted-by-link.v1", passed);
+        assertThat(passed).isEqualTo(ballot);
+    }
+
+    @Test
     void anEventThatComesTwiceCountsOnce() {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);

@@ -1,0 +1,49 @@
+package com.rechain.dao.proposal.proposal.lifecycle.voting;
+
+import com.rechain.dao.platform.event.Event;
+import com.rechain.dao.platform.event.EventHandler;
+import com.rechain.dao.platform.event.EventPayloads;
+import com.rechain.dao.platform.event.PoisonEventException;
+import com.rechain.dao.platform.event.outbox.Outbox;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats on proposal-events that a ballot was cast with the link of a mail. So
+ * notification-service can confirm it without reading the event of every ballot.
+ */
+@ApplicationScoped
+public class LinkBallotEventHandler implements EventHandler {
+    private final Outbox outbox;
+    private final EventPayloads payloads;
+
+    LinkBallotEventHandler(Outbox outbox, EventPayloads payloads) {
+        this.outbox = outbox;
+        this.payloads = payloads;
+    }
+
+    /** The fields of both events. */
+    record LinkBallot(
+            @Nullable UUID proposalId,
+            @Nullable UUID spaceId,
+            @Nullable UUID voterId,
+            @Nullable Instant castAt) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of("ballot.cast-by-link.v1");
+    }
+
+    @Override
+    public void handle(Event event) {
+        LinkBallot ballot = payloads.read(event, LinkBallot.class);
+        UUID proposalId = ballot.proposalId();
+        if (proposalId == null) {
+            throw new PoisonEventException("it has no proposalId");
+        }
+        outbox.append("proposal.voted-by-link.v1", proposalId, ballot);
+    }
+}
