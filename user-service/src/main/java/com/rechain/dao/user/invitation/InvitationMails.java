@@ -15,8 +15,10 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +37,13 @@ public class InvitationMails {
             SELECT COUNT(*) FROM invitation i JOIN mail_link l ON l.subject_id = i.id
             WHERE i.space_id = ? AND i.sent_at > ? AND l.created_at > ?\
             """;
-    // A proposal can invite too. It has no name here. People without an account most likely speak
-    // the language of the person who invites them.
+    // A proposal can invite too. It has no name here.
     private static final String FACTS =
             """
-            SELECT s.name, inviter.display_name, COALESCE(reader.locale, inviter.locale) AS locale,
-                COALESCE(reader.time_zone, inviter.time_zone) AS time_zone
+            SELECT s.name, inviter.display_name, reader.locale AS reader_locale, inviter.locale AS inviter_locale,
+                reader.time_zone AS reader_zone, inviter.time_zone AS inviter_zone,
+                (SELECT JSON_VALUE(content, '$.voting.timeZone') FROM space_settings
+                    WHERE space_id = s.id ORDER BY version DESC LIMIT 1) AS space_zone
             FROM space s LEFT JOIN account inviter ON inviter.id = ?
             LEFT JOIN account reader ON reader.email_key = ? AND reader.email_verified_at IS NOT NULL
             WHERE s.id = ?\
@@ -48,12 +51,19 @@ public class InvitationMails {
 
     private final MailLinks links;
     private final Contacts contacts;
+    private final InvitationMailStates states;
     private final Primary primary;
     private final Clock clock;
 
-    InvitationMails(MailLinks links, Contacts contacts, Primary primary, Clock clock) {
+    InvitationMails(
+            MailLinks links,
+            Contacts contacts,
+            InvitationMailStates states,
+            Primary primary,
+            Clock clock) {
         this.links = links;
         this.contacts = contacts;
+        this.states = states;
         this.primary = primary;
         this.clock = clock;
     }
@@ -83,7 +93,11 @@ public class InvitationMails {
      * @return its id; empty if the account has confirmed no address
      */
     Optional<UUID> link(Invitation invitation, UUID accountId) {
-        return contacts.address(accountId)
+        Optional<String> confirmed = contacts.address(accountId);
+        if (confirmed.isEmpty()) {
+            states.noAddress(invitation);
+        }
+        return confirmed
                 .map(address ->
                         links.createForOtherMail(
                                 LinkKind.ACCEPT_INVITATION,
@@ -101,6 +115,7 @@ public class InvitationMails {
         if (!invitation.offer().message().isEmpty()) {
             words.put("message", invitation.offer().message());
         }
+        putIfKnown(words, "displayName", invitation.offer().name());
         links.offer(
                 LinkKind.ACCEPT_INVITATION,
                 address,
@@ -127,16 +142,32 @@ public class InvitationMails {
         return primary.call(c ->
                         Sql.of(FACTS)
                                 .with(invitation.invitedBy(), key, invitation.spaceId())
-                                .first(c, InvitationMails::facts))
+                                .first(c, row -> facts(row, invitation.offer())))
                 .orElseGet(() -> new Facts(null, Map.of()));
     }
 
-    private static Facts facts(ResultSet row) throws SQLException {
+    /** What a reader with an account has chosen comes first, and the inviter's own choice last. */
+    private static Facts facts(ResultSet row, Offer offer) throws SQLException {
         Map<String, String> words = new HashMap<>();
         words.put("space", row.getString("name"));
         putIfKnown(words, "invitedBy", row.getString("display_name"));
-        putIfKnown(words, "timeZone", row.getString("time_zone"));
-        return new Facts(row.getString("locale"), words);
+        putIfKnown(
+                words,
+                "timeZone",
+                first(
+                        row.getString("reader_zone"),
+                        row.getString("space_zone"),
+                        row.getString("inviter_zone")));
+        return new Facts(
+                first(
+                        row.getString("reader_locale"),
+                        offer.locale(),
+                        row.getString("inviter_locale")),
+                words);
+    }
+
+    private static @Nullable String first(@Nullable String... values) {
+        return Arrays.stream(values).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     private static void putIfKnown(Map<String, String> words, String name, @Nullable String value) {

@@ -20,8 +20,8 @@ public final class InvitationRows {
     private static final String INSERT =
             """
             INSERT INTO invitation (id, space_id, kind, account_id, address, mailbox, role, weight, message,
-                state, uses, invited_by, created_at, sent_at, expires_at)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+                state, uses, invited_by, created_at, sent_at, expires_at, invitee_name, invitee_locale)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
             """;
     private static final String WAITING =
             "SELECT * FROM invitation WHERE space_id = ? AND state = 'PENDING' AND expires_at > ?";
@@ -52,7 +52,10 @@ public final class InvitationRows {
                 .with(weight == null ? null : weight.value())
                 .with(invitation.offer().message(), invitation.state(), invitation.uses())
                 .with(invitation.invitedBy(), invitation.createdAt(), invitation.sentAt())
-                .with(invitation.expiresAt())
+                .with(
+                        invitation.expiresAt(),
+                        invitation.offer().name(),
+                        invitation.offer().locale())
                 .update(connection);
     }
 
@@ -144,7 +147,7 @@ public final class InvitationRows {
     /** Gives a pending invitation more time, because it is sent again. */
     public static int renew(Connection connection, UUID id, Instant sentAt, Instant expiresAt)
             throws SQLException {
-        return Sql.of("UPDATE invitation SET sent_at = ?, expires_at = ?")
+        return Sql.of("UPDATE invitation SET sent_at = ?, expires_at = ?, mail_state = NULL")
                 .with(sentAt, expiresAt)
                 .add(" WHERE id = ? AND state = 'PENDING'", id)
                 .update(connection);
@@ -157,7 +160,7 @@ public final class InvitationRows {
                 .update(connection);
     }
 
-    /** Lets a closed account's invitations expire, and forgets its addresses. */
+    /** Lets a closed account's invitations expire, and forgets its addresses and names. */
     static int forget(Connection connection, UUID accountId, Instant now) throws SQLException {
         int revoked =
                 Sql.of(
@@ -170,7 +173,7 @@ public final class InvitationRows {
         return revoked
                 + Sql.of(
                                 """
-                                UPDATE invitation SET address = '', mailbox = ''
+                                UPDATE invitation SET address = '', mailbox = '', invitee_name = NULL
                                 WHERE answered_by = ? AND kind = 'ADDRESS'
                                     AND state IN ('ACCEPTED', 'DECLINED')\
                                 """)
@@ -187,7 +190,9 @@ public final class InvitationRows {
                 new Offer(
                         Role.valueOf(row.getString("role")),
                         weight(row.getBigDecimal("weight")),
-                        row.getString("message")),
+                        row.getString("message"),
+                        row.getString("invitee_name"),
+                        row.getString("invitee_locale")),
                 InvitationState.valueOf(row.getString("state")),
                 row.getInt("uses"),
                 Columns.id(row, "invited_by"),

@@ -41,4 +41,16 @@ public record InvitationView(
         Instant createdAt,
         Instant sentAt,
         Instant expiresAt,
-        @Nullable Instant answeredAt) {}
+        @Nullable Instant answeredAt,
+        @Schema(
+                        examples = "Ada Lovelace",
+                        description = "The name that the inviter gave, if kind is ADDRESS")
+                @Nullable String name,
+        @Schema(
+                        examples = "de",
+                        description = "The language that the inviter chose, if kind is ADDRESS")
+                @Nullable String locale,
+        @Schema(
+                        description =
+                                "Why its latest mail was not delivered. Missing if no problem is known, or if the invitation is closed")
+                @Nullable MailProblem mailProblem) {}

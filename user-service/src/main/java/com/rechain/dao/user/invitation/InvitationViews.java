@@ -38,17 +38,22 @@ public class InvitationViews {
      * Up to {@code limit} invitations of a space with ids below {@code before}, newest first.
      *
      * @param state null for all
+     * @param undelivered whether to list only those that have a {@link MailProblem}
      */
     public List<InvitationView> list(
             Connection connection,
             UUID spaceId,
             @Nullable InvitationState state,
+            boolean undelivered,
             UUID before,
             int limit)
             throws SQLException {
         Sql list = Sql.of(SELECT).where("i.space_id = ?", spaceId).where("i.id < ?", before);
         if (state != null) {
             filter(list, state);
+        }
+        if (undelivered) {
+            list.where(MailProblem.CONDITION);
         }
         return list.add(" ORDER BY i.id DESC LIMIT ?", limit).list(connection, shown());
     }
@@ -69,14 +74,16 @@ public class InvitationViews {
                         InvitationRows.invitation(row),
                         now,
                         row.getString("handle"),
-                        row.getString("display_name"));
+                        row.getString("display_name"),
+                        MailProblem.of(row.getString("mail_state")));
     }
 
     private InvitationView view(
             Invitation invitation,
             Instant now,
             @Nullable String handle,
-            @Nullable String displayName) {
+            @Nullable String displayName,
+            @Nullable MailProblem mailProblem) {
         Invitee invitee = invitation.invitee();
         return new InvitationView(
                 invitation.id(),
@@ -96,6 +103,9 @@ public class InvitationViews {
                 invitation.createdAt(),
                 invitation.sentAt(),
                 invitation.expiresAt(),
-                invitation.answeredAt());
+                invitation.answeredAt(),
+                invitation.offer().name(),
+                invitation.offer().locale(),
+                invitation.state() == InvitationState.PENDING ? mailProblem : null);
     }
 }

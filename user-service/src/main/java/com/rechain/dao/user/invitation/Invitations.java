@@ -93,7 +93,7 @@ public class Invitations implements AccountClosingStep {
                         Ids.next(),
                         spaceId,
                         invitee,
-                        offer,
+                        offer.to(invitee),
                         InvitationState.PENDING,
                         0,
                         inviter,

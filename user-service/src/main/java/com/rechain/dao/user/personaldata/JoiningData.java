@@ -27,7 +27,9 @@ class JoiningData implements PersonalData {
     // Each part of the union uses an index of its own.
     private static final String INVITATIONS =
             """
-            SELECT id, space_id, role, weight, message, state, sent_at, expires_at, answered_at FROM invitation
+            SELECT id, space_id, role, weight, message, state, sent_at, expires_at, answered_at, invitee_name,
+                invitee_locale
+            FROM invitation
             WHERE id IN (
                 SELECT id FROM invitation WHERE account_id = ?
                 UNION SELECT id FROM invitation WHERE answered_by = ? AND kind <> 'LINK'
@@ -61,7 +63,9 @@ class JoiningData implements PersonalData {
             String state,
             Instant sentAt,
             Instant expiresAt,
-            @Nullable Instant answeredAt) {}
+            @Nullable Instant answeredAt,
+            @Nullable String name,
+            @Nullable String locale) {}
 
     /** A request to join a space. */
     record OwnRequest(
@@ -144,6 +148,8 @@ class JoiningData implements PersonalData {
                 row.getString("state"),
                 Columns.instant(row, "sent_at"),
                 Columns.instant(row, "expires_at"),
-                Columns.instantOrNull(row, "answered_at"));
+                Columns.instantOrNull(row, "answered_at"),
+                row.getString("invitee_name"),
+                row.getString("invitee_locale"));
     }
 }

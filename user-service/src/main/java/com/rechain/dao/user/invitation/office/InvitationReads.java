@@ -7,6 +7,7 @@ import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.user.invitation.InvitationState;
 import com.rechain.dao.user.invitation.InvitationView;
 import com.rechain.dao.user.invitation.InvitationViews;
+import com.rechain.dao.user.invitation.MailProblem;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -31,6 +32,9 @@ class InvitationReads {
             FROM invitation WHERE space_id = ?\
             """;
 
+    private static final String UNDELIVERED =
+            "SELECT COUNT(*) FROM invitation i WHERE i.space_id = ? AND " + MailProblem.CONDITION;
+
     private final ReplicaReads reads;
     private final InvitationViews views;
     private final Clock clock;
@@ -45,14 +49,19 @@ class InvitationReads {
      * A page of the invitations of a space, newest first.
      *
      * @param state null for all
+     * @param undelivered whether to list only those whose mail was not delivered
      */
     InvitationPage list(
-            UUID spaceId, @Nullable InvitationState state, int limit, @Nullable String cursor) {
+            UUID spaceId,
+            @Nullable InvitationState state,
+            boolean undelivered,
+            int limit,
+            @Nullable String cursor) {
         UUID before = cursor == null ? AFTER_ALL : Cursor.decode(cursor, 1).uuid(0);
         return reads.read(c -> {
             Page<InvitationView> page =
                     Page.of(
-                            views.list(c, spaceId, state, before, limit + 1),
+                            views.list(c, spaceId, state, undelivered, before, limit + 1),
                             limit,
                             row -> Cursor.encode(row.id()));
             return new InvitationPage(page.items(), page.nextCursor(), count(c, spaceId));
@@ -61,18 +70,21 @@ class InvitationReads {
 
     private InvitationCounts count(Connection connection, UUID spaceId) throws SQLException {
         Instant now = clock.instant();
+        int undelivered =
+                Sql.of(UNDELIVERED).with(spaceId).first(connection, row -> row.getInt(1)).orElse(0);
         return Sql.of(COUNT)
                 .with(now, now, spaceId)
-                .first(connection, InvitationReads::counts)
+                .first(connection, row -> counts(row, undelivered))
                 .orElseThrow();
     }
 
-    private static InvitationCounts counts(ResultSet row) throws SQLException {
+    private static InvitationCounts counts(ResultSet row, int undelivered) throws SQLException {
         return new InvitationCounts(
                 row.getInt("pending"),
                 row.getInt("accepted"),
                 row.getInt("declined"),
                 row.getInt("expired"),
-                row.getInt("revoked"));
+                row.getInt("revoked"),
+                undelivered);
     }
 }

@@ -95,11 +95,16 @@ public class InvitationResource {
                             schema = @Schema(implementation = InvitationState.class))
                     @QueryParam("state")
                     @Nullable String state,
+            @Parameter(description = "With true, only invitations that have a mailProblem")
+                    @QueryParam("undelivered")
+                    @Nullable Boolean undelivered,
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
         InvitationState wanted = state == null ? null : state(state);
-        return lists.answer(idOrSlug, space -> reads.list(space, wanted, size, cursor));
+        boolean onlyUndelivered = Boolean.TRUE.equals(undelivered);
+        return lists.answer(
+                idOrSlug, space -> reads.list(space, wanted, onlyUndelivered, size, cursor));
     }
 
     private static InvitationState state(String text) {

@@ -1,10 +1,12 @@
 package com.rechain.dao.user.invitation.office;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.invitation.Invitations;
 import com.rechain.dao.user.invitation.Offer;
 import com.rechain.dao.user.membership.roster.Role;
 import com.rechain.dao.user.text.HandleForm;
+import com.rechain.dao.user.text.LanguageTag;
 import com.rechain.dao.user.text.PlainText;
 import com.rechain.dao.user.text.email.EmailForm;
 import com.rechain.dao.user.weight.Weight;
@@ -40,11 +42,27 @@ public record InviteRequest(
         @Schema(examples = "We would love to have you.", maxLength = 1000)
                 @PlainText(max = 1000, lines = true)
                 @Nullable String message,
-        @Schema(examples = "30", defaultValue = "30") @Min(1) @Max(90)
-                @Nullable Integer validDays) {
-    /** Normalizes the text. */
+        @Schema(examples = "30", defaultValue = "30") @Min(1) @Max(90) @Nullable Integer validDays,
+        // Without nulls, so that a request without them keeps the hash of its idempotency key.
+        @Schema(
+                        examples = "Ada Lovelace",
+                        maxLength = 100,
+                        description =
+                                "Only with email. The mail greets the person by it, and a new account gets it")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @PlainText(min = 1, max = 100)
+                @Nullable String name,
+        @Schema(
+                        examples = "de",
+                        description =
+                                "The language of the mail, as a BCP 47 tag; by default mine. People with an account get it in their own language")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @LanguageTag
+                @Nullable String locale) {
+    /** Normalizes the texts. */
     public InviteRequest {
         message = message == null ? null : WrittenText.clean(message);
+        name = name == null ? null : WrittenText.cleanLine(name);
     }
 
     /** Whether the request names one person, or asks for an open link. */
@@ -62,6 +80,13 @@ public record InviteRequest(
         return !wantsLink() || role == null || role == Role.MEMBER;
     }
 
+    /** Whether only a person who is invited by address is given a name. */
+    @AssertTrue(message = "must have a name only together with email")
+    @Schema(hidden = true)
+    boolean isNamedByAddress() {
+        return name == null || email != null;
+    }
+
     boolean wantsLink() {
         return Boolean.TRUE.equals(openLink);
     }
@@ -70,7 +95,9 @@ public record InviteRequest(
         return new Offer(
                 role == null ? Role.MEMBER : role,
                 weight == null ? null : Weight.parse(weight).orElseThrow(),
-                message == null ? "" : message);
+                message == null ? "" : message,
+                name,
+                locale);
     }
 
     Duration validFor() {

@@ -25,8 +25,10 @@ import java.util.Set;
 record GuestColumns(
         Row names, PersonReference.Kind kind, Map<String, Integer> places, List<String> ignored) {
     private static final String EXPECTED =
-            "must name one column userId, handle or email; role, weight and message are optional";
+            "must name one column userId, handle or email; role, weight, message, name and language are optional";
     private static final Set<String> OPTIONAL = Set.of("role", "weight", "message");
+    // Accounts have a name and a language of their own.
+    private static final Set<String> WITH_EMAIL = Set.of("name", "language");
 
     GuestColumns {
         places = Map.copyOf(places);
@@ -39,13 +41,17 @@ record GuestColumns(
      * @throws ProblemException if no column names people, or one occurs twice
      */
     static GuestColumns of(Row row) {
+        boolean byEmail =
+                row.cells().stream()
+                        .anyMatch(cell ->
+                                PersonReference.Kind.ofField(plain(cell)).orElse(null)
+                                        == PersonReference.Kind.EMAIL);
         PersonReference.Kind kind = null;
         Map<String, Integer> places = new HashMap<>();
         List<String> ignored = new ArrayList<>();
         for (int column = 0; column < row.cells().size(); column++) {
             String written = row.cell(column);
-            // People write User ID, user_id and E-Mail.
-            String name = written.toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
+            String name = plain(written);
             Optional<PersonReference.Kind> person = PersonReference.Kind.ofField(name);
             if (person.isPresent()) {
                 if (kind != null) {
@@ -53,7 +59,7 @@ record GuestColumns(
                 }
                 kind = person.get();
                 places.put(kind.field(), column);
-            } else if (OPTIONAL.contains(name)) {
+            } else if (OPTIONAL.contains(name) || (byEmail && WITH_EMAIL.contains(name))) {
                 if (places.putIfAbsent(name, column) != null) {
                     throw refusal(
                             row.place(),
@@ -67,6 +73,11 @@ record GuestColumns(
             throw refusal(row.place(), EXPECTED);
         }
         return new GuestColumns(row, kind, places, ignored);
+    }
+
+    /** People write User ID, user_id and E-Mail. */
+    private static String plain(String written) {
+        return written.strip().toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
     }
 
     /** The cell that names the person. */

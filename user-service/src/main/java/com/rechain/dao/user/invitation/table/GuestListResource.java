@@ -70,7 +70,8 @@ public class GuestListResource {
             description =
                     "For owners, and for admins if they may give each of the roles. Takes up to 5,000 lines. If one line"
                             + " is not valid, no invitation is sent. The first line names the columns: one of userId,"
-                            + " handle and email, and optionally role, weight and message. Other columns are named in the"
+                            + " handle and email, and optionally role, weight and message. With email, it can also"
+                            + " have name and language (a BCP 47 tag). Other columns are named in the"
                             + " response and otherwise ignored."
                             + " The table can have commas, semicolons or tabs, and be in UTF-8, UTF-16 or"
                             + " Windows-1252, as spreadsheets save it. A list that is sent again invites only those"

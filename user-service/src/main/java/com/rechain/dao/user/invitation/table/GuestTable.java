@@ -31,6 +31,7 @@ final class GuestTable {
     static final String NOT_SENT = "No invitation was sent";
 
     private static final TextRule MESSAGE = TextRule.lines(0, 1_000);
+    private static final TextRule NAME = TextRule.line(0, 100);
 
     private final List<GuestLine> lines = new ArrayList<>();
     private final LineErrors errors = new LineErrors();
@@ -92,8 +93,10 @@ final class GuestTable {
                     "message",
                     "must have a message of at most 1000 characters, without control characters");
         }
+        String name = name(row, table.cell(row, "name"));
+        String locale = locale(row, table.cell(row, "language"));
         if (person.isPresent() && role.isPresent()) {
-            Offer offer = new Offer(role.get(), weight.orElse(null), message);
+            Offer offer = new Offer(role.get(), weight.orElse(null), message, name, locale);
             lines.add(new GuestLine(row.place(), person.get(), text, offer));
         }
     }
@@ -143,6 +146,28 @@ final class GuestTable {
                             + Cells.insteadOf(text));
         }
         return weight;
+    }
+
+    private @Nullable String name(Row row, String text) {
+        String name = WrittenText.cleanLine(text);
+        if (NAME.check("name", name).isPresent()) {
+            refuse(row, "name", "must have a name of at most 100 characters in one line, or none");
+        }
+        return name.isEmpty() ? null : name;
+    }
+
+    private @Nullable String locale(Row row, String text) {
+        if (text.isEmpty()) {
+            return null;
+        }
+        Optional<String> tag = LanguageCell.tag(text);
+        if (tag.isEmpty()) {
+            refuse(
+                    row,
+                    "language",
+                    "must have a language such as de or fr-CH, or none" + Cells.insteadOf(text));
+        }
+        return tag.orElse(null);
     }
 
     private void refuse(Row row, String rule, String message) {

@@ -29,7 +29,7 @@ class ForgottenAddress implements AccountClosingStep {
             WHERE mailbox = ? AND state = 'PENDING'\
             """;
     private static final String FORGET_INVITATIONS =
-            "UPDATE invitation SET address = '', mailbox = '' WHERE mailbox = ?";
+            "UPDATE invitation SET address = '', mailbox = '', invitee_name = NULL WHERE mailbox = ?";
     private static final String FORGET_LINKS =
             "UPDATE mail_link SET address = '', revoked_at = COALESCE(revoked_at, ?) WHERE ";
 

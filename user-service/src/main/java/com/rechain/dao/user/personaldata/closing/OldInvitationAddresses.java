@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Removes the addresses from old invitations. Many of them belong to people who never had an
- * account that they could close.
+ * Removes the addresses and names from old invitations. Many of them belong to people who never had
+ * an account that they could close.
  */
 @ApplicationScoped
 class OldInvitationAddresses {
@@ -19,7 +19,7 @@ class OldInvitationAddresses {
     private static final Duration LOOKED_AT = Duration.ofDays(30);
     private static final String FORGET =
             """
-            UPDATE invitation SET address = '', mailbox = ''
+            UPDATE invitation SET address = '', mailbox = '', invitee_name = NULL
             WHERE expires_at > ? AND expires_at <= ? AND mailbox <> '' LIMIT 1000\
             """;
 

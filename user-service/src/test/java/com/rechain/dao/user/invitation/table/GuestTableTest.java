@@ -31,12 +31,17 @@ class GuestTableTest {
                                 "line 2",
                                 new PersonReference(Kind.EMAIL, "ada@example.org"),
                                 "ada@example.org",
-                                new Offer(Role.AUTHOR, null, "")),
+                                new Offer(Role.AUTHOR, null, "", "Ada", null)),
                         new GuestLine(
                                 "line 3",
                                 new PersonReference(Kind.EMAIL, "ben@example.org"),
                                 "ben@example.org",
-                                new Offer(Role.MEMBER, Weight.parse("7").orElseThrow(), "")));
+                                new Offer(
+                                        Role.MEMBER,
+                                        Weight.parse("7").orElseThrow(),
+                                        "",
+                                        "Ben",
+                                        null)));
         assertThat(read("handle\nada\n").lines()).hasSize(1);
     }
 
@@ -74,7 +79,30 @@ class GuestTableTest {
     @Test
     void columnsThatAreNotReadAreNamed() throws IOException {
         assertThat(read("Name;E-Mail;Gewicht;\nAda;ada@example.org;7;\n").ignoredColumns())
-                .containsExactly("Name", "Gewicht");
+                .containsExactly("Gewicht");
+        assertThat(read("Name;Handle;Language\nAda;ada;de\n").ignoredColumns())
+                .containsExactly("Name", "Language");
+    }
+
+    @Test
+    void aLanguageIsATagOrItsName() throws IOException {
+        assertThat(
+                        read("email,language\na@x.org,DE_ch\nb@x.org,Deutsch\nc@x.org,french\nd@x.org,العربية\ne@x.org,\n")
+                                .lines())
+                .extracting(line -> line.offer().locale())
+                .containsExactly("de-CH", "de", "fr", "ar", null);
+    }
+
+    @Test
+    void aBadNameOrLanguageIsNamed() {
+        assertThat(
+                        refusal(
+                                        "email,name,language\na@x.org,%s,\nb@x.org,Ben,Germn\n"
+                                                .formatted("a".repeat(101)))
+                                .problem()
+                                .errors())
+                .extracting(FieldError::field, FieldError::rule)
+                .containsExactly(tuple("line 2", "name"), tuple("line 3", "language"));
     }
 
     @Test

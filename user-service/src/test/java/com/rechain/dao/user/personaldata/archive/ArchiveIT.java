@@ -13,6 +13,7 @@ import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
 import com.rechain.dao.user.support.signin.SoftAuthenticator;
@@ -102,6 +103,11 @@ class ArchiveIT {
                 .post("/api/v1/spaces/{id}/invitations", space)
                 .then()
                 .statusCode(201);
+        Mailbox.markConfirmed(primary, ada.handle());
+        owner.sends(Map.of("email", ada.email(), "name", "Ms Lovelace"))
+                .post("/api/v1/spaces/{id}/invitations", space)
+                .then()
+                .statusCode(201);
         ada.joins(space).then().statusCode(201);
         ben.joins(space).then().statusCode(201);
         owner.puts(space, ada, Map.of("role", "AUTHOR", "weight", "250")).then().statusCode(200);
@@ -127,6 +133,7 @@ class ArchiveIT {
         assertThat(data.at("/memberships/0/weights").findValuesAsText("weight"))
                 .containsExactly("1", "250");
         assertThat(data.at("/invitations/0/message").asText()).isEqualTo("Come aboard");
+        assertThat(data.at("/invitations/1/name").asText()).isEqualTo("Ms Lovelace");
         assertThat(data.at("/delegations/0/scope/topic").asText()).isEqualTo("treasury");
         assertThat(data.at("/delegations/0/delegates/0/delegateId").asText())
                 .isEqualTo(ben.id().toString());

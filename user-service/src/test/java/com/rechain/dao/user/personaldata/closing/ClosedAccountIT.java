@@ -58,6 +58,7 @@ class ClosedAccountIT {
                 .anyMatch(place -> place.startsWith("account.email"))
                 .anyMatch(place -> place.startsWith("idempotency_key.body"))
                 .anyMatch(place -> place.startsWith("invitation.address"))
+                .anyMatch(place -> place.startsWith("invitation.invitee_name"))
                 .anyMatch(place -> place.startsWith("invitation.message"))
                 .anyMatch(place -> place.startsWith("mail_link.address"))
                 .anyMatch(place -> place.startsWith("program_token.name"))
@@ -92,7 +93,7 @@ class ClosedAccountIT {
         String old = Person.newHandle() + "@example.org";
         String recent = Person.newHandle() + "@example.org";
         for (String address : List.of(old, recent)) {
-            invites(owner, space, Map.of("email", address, "role", "MEMBER"));
+            invites(owner, space, Map.of("email", address, "name", address));
         }
         expired(old, 91);
         expired(recent, 89);
@@ -112,7 +113,7 @@ class ClosedAccountIT {
 
     private boolean invited(String address) {
         return primary.call(connection ->
-                        Sql.of("SELECT id FROM invitation WHERE address = ?")
+                        Sql.of("SELECT id FROM invitation WHERE ? IN (address, invitee_name)")
                                 .with(address)
                                 .first(connection, row -> true))
                 .isPresent();
@@ -131,7 +132,7 @@ class ClosedAccountIT {
                 ada,
                 joined,
                 Map.of("userId", Person.create().id(), "role", "MEMBER", "message", words));
-        invites(owner, other, Map.of("email", ada.email(), "role", "MEMBER"));
+        invites(owner, other, Map.of("email", ada.email(), "name", "Ms " + ada.handle()));
         ada.sends(
                         Map.of(
                                 "name",
