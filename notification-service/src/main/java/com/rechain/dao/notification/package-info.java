@@ -12,7 +12,8 @@
  *
  * <p>The {@link com.rechain.dao.notification.preference preferences} of a person decide when a
  * notification is shown and mailed. {@link com.rechain.dao.notification.mail.sending.MailScheduler}
- * collects what is due into mails and sends them.
+ * collects what is due into mails and sends them. Admins see who has not voted, and remind them, in
+ * {@link com.rechain.dao.notification.turnout}.
  */
 @NullMarked
 package com.rechain.dao.notification;

@@ -2,6 +2,7 @@ package com.rechain.dao.e2e.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.people.mail.Language;
 import com.rechain.dao.e2e.people.mail.Letter;
@@ -13,7 +14,6 @@ import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A vote of all members. It lasts a little longer than a day, so that the reminder comes while half
- * of them have not voted, and ends with the ballot that decides it.
+ * A vote of all members. The manager reminds them while half of them have not voted, and it ends
+ * with the ballot that decides it.
  */
 final class Decision {
     private static final Duration A_DAY = Duration.ofDays(1);
@@ -45,7 +45,7 @@ final class Decision {
                                 association.manager(),
                                 List.copyOf(members.values()))
                         .openDraft(
-                                A_DAY.plus(Community.SHORT),
+                                A_DAY,
                                 Map.of(
                                         "title",
                                         "Wollen wir einen Brunnen bohren?",
@@ -55,7 +55,6 @@ final class Decision {
 
     /** All are told of the vote, late voters are reminded, and all are told of the result. */
     void isMade() {
-        Instant remindedAt = Instant.parse(read("endsAt")).minus(A_DAY);
         List<Person> voters = new ArrayList<>(members.keySet());
         Person manager = voters.removeFirst();
         Map<Person, Integer> choices = balanced(voters);
@@ -63,15 +62,15 @@ final class Decision {
         List<Person> late = new ArrayList<>(voters.subList(early.size(), voters.size()));
 
         letters.awaitAll(members.keySet(), Words.VOTE_OPENED);
-        // The end is in the time zone of the space: "(MEZ)" or "(MESZ)".
+        // The end is in the time zone of the space.
         assertThat(
                         letters.await(manager.address(), Words.VOTE_OPENED.in(manager.language()))
                                 .text())
-                .contains("(ME");
-        Map<Person, Instant> votedAt =
-                Together.each(early, voter -> cast(voter, choices.get(voter)));
+                .contains("(Ortszeit ");
+        Together.each(early, voter -> cast(voter, choices.get(voter)));
         Person unsubscribed = late.removeFirst();
         unsubscribe(unsubscribed);
+        members.get(manager).api().post(vote.path() + "/turnout/reminders", Map.of()).orFail();
         letters.awaitAll(late, Words.VOTE_ENDS_SOON);
         late.add(unsubscribed);
         Together.each(late, voter -> cast(voter, choices.get(voter)));
@@ -83,13 +82,7 @@ final class Decision {
         told.remove(unsubscribed);
         letters.awaitAll(told, Words.ACCEPTED);
         assertThat(letters.has(unsubscribed, Words.ACCEPTED)).isFalse();
-        assertThat(votedAt)
-                .allSatisfy((voter, at) ->
-                        assertThat(
-                                        at.isBefore(remindedAt)
-                                                && letters.has(voter, Words.VOTE_ENDS_SOON))
-                                .as("%s has voted and is reminded", voter)
-                                .isFalse());
+        assertThat(early).noneMatch(voter -> letters.has(voter, Words.VOTE_ENDS_SOON));
         assertThat(members.keySet())
                 .flatExtracting(member -> letters.to(member.address()))
                 .flatExtracting(Letter::links)
@@ -120,9 +113,8 @@ final class Decision {
         assertThat(Download.of(vote.path() + "/result/export").lines()).hasSize(3);
     }
 
-    private Instant cast(Person voter, int choice) {
-        vote.cast(members.get(voter), choice).orFail();
-        return Instant.now();
+    private Reply cast(Person voter, int choice) {
+        return vote.cast(members.get(voter), choice).orFail();
     }
 
     private void unsubscribe(Person person) {

@@ -98,7 +98,7 @@ class ManagerIT {
 
         JsonNode sent = association.invites(list.windows()).orFail().json();
         assertThat(sent.path("invited").asInt()).isEqualTo(people.size());
-        assertThat(sent.at("/ignoredColumns/0").asText()).isEqualTo("Name");
+        assertThat(sent.path("ignoredColumns")).isEmpty();
         JsonNode again = association.invites(list.windows()).orFail().json();
         assertThat(again.path("alreadyInvited").asInt()).isEqualTo(people.size());
     }

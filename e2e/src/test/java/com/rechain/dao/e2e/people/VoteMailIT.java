@@ -32,20 +32,22 @@ class VoteMailIT {
         member.api().post("/api/v1/spaces/" + community.spaceId() + "/join", Map.of()).orFail();
         Vote vote = community.openVote(Duration.ofHours(1), Community.UNTIL_DECIDED);
 
-        String link = link(Words.VOTE_OPENED);
+        String link = link(Words.VOTE_OPENED, Words.VOTE_LINK);
         vote.cast(member, Vote.FOR).orFail();
         vote.cast(community.owner(), Vote.FOR).orFail();
 
-        assertThat(link).isEqualTo(Platform.publicUrl() + "/p/" + vote.proposalId());
-        assertThat(link(Words.ACCEPTED)).isEqualTo(link);
+        String proposal = Platform.publicUrl() + "/p/" + vote.proposalId();
+        assertThat(link).isEqualTo(proposal + "#vote");
+        assertThat(link(Words.ACCEPTED, Words.RESULT_LINK)).isEqualTo(proposal);
+        assertThat(letters.await(person.address(), Words.ACCEPTED.in(person.language())).text())
+                .containsPattern("- (Dafür|Pour): \\d");
         Reply page = Platform.anyone().with("Accept", "text/html").get(URI.create(link).getPath());
         assertThat(page.status()).isEqualTo(200);
         assertThat(page.body()).contains("<html");
     }
 
-    private String link(Words mail) {
+    private String link(Words mail, Words button) {
         Language language = person.language();
-        return letters.await(person.address(), mail.in(language))
-                .link(Words.PROPOSAL_LINK.in(language));
+        return letters.await(person.address(), mail.in(language)).link(button.in(language));
     }
 }

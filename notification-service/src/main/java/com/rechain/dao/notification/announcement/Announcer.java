@@ -75,9 +75,7 @@ public class Announcer {
     }
 
     private boolean isNews(NotificationKind kind, KnownProposal proposal) {
-        boolean asksToVote =
-                kind == NotificationKind.VOTE_OPENED || kind == NotificationKind.VOTE_ENDS_SOON;
-        return !asksToVote || proposal.isOpenAt(clock.instant());
+        return !kind.asksToVote() || proposal.isOpenAt(clock.instant());
     }
 
     private People people(Announcement announcement, KnownProposal proposal) {
@@ -98,6 +96,7 @@ public class Announcer {
         Instant startedAt = proposal.startedAt();
         return startedAt == null
                 ? new People(List.of(), null)
-                : electorates.at(proposal.spaceId(), startedAt, after, config.page());
+                : electorates.all(
+                        proposal.id(), proposal.spaceId(), startedAt, after, config.page());
     }
 }

@@ -4,18 +4,28 @@ import com.rechain.dao.notification.directory.KnownProposal;
 import com.rechain.dao.notification.directory.Proposals;
 import com.rechain.dao.notification.feed.News;
 import com.rechain.dao.notification.preference.NotificationKind;
+import com.rechain.dao.platform.id.Ids;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 
 /**
- * Announces that votes end soon. Whether a vote needs its reminder is decided when it is due: the
- * end may have moved since the vote began, or the vote may be over.
+ * Reminds those who have not voted, before the end or when an admin asks for it. Whether a vote
+ * needs its planned reminder is decided when it is due: the end may have moved since the vote
+ * began, or the vote may be over.
  */
 @ApplicationScoped
 public class Reminders {
+    /** So long after a reminder, an admin can send the next one. */
+    public static final Duration PAUSE = Duration.ofHours(4);
+
+    /** The planned reminder is left out if an admin has sent one within this time. */
+    private static final Duration PLANNED_PAUSE = Duration.ofHours(1);
+
     private static final int AT_ONCE = 50;
 
     private final Proposals proposals;
@@ -35,13 +45,31 @@ public class Reminders {
         List<KnownProposal> due = proposals.takeDueReminders(now, AT_ONCE);
         due.stream()
                 .filter(proposal -> proposal.isOpenAt(now))
-                .forEach(proposal ->
-                        announcements.add(
-                                News.ofProposal(
-                                        NotificationKind.VOTE_ENDS_SOON,
-                                        proposal.id(),
-                                        proposal.spaceId(),
-                                        proposal.id())));
+                .filter(proposal -> proposals.markReminded(proposal.id(), now, PLANNED_PAUSE))
+                .forEach(proposal -> announcements.add(reminder(proposal.id(), proposal)));
         return due.size();
+    }
+
+    /**
+     * Reminds in the name of an admin, unless the last reminder was less than {@link #PAUSE} ago.
+     */
+    @Transactional
+    public RemindOutcome remindNow(KnownProposal proposal, UUID adminId) {
+        Instant now = clock.instant();
+        if (!proposal.isOpenAt(now)) {
+            return new RemindOutcome.NotOpen();
+        }
+        if (!proposals.markReminded(proposal.id(), now, PAUSE)) {
+            Instant last = proposals.remindedAt(proposal.id()).orElse(now);
+            return new RemindOutcome.TooSoon(Duration.between(now, last.plus(PAUSE)));
+        }
+        // A subject of its own, because people are told of each subject only once.
+        announcements.add(reminder(Ids.next(), proposal).by(adminId));
+        return new RemindOutcome.Announced();
+    }
+
+    private static News reminder(UUID subjectId, KnownProposal proposal) {
+        return News.ofProposal(
+                NotificationKind.VOTE_ENDS_SOON, subjectId, proposal.spaceId(), proposal.id());
     }
 }

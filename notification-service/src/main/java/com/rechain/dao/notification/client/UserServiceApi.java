@@ -13,6 +13,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
@@ -79,6 +80,18 @@ public interface UserServiceApi {
     @Path("/links/{id}")
     LinkResponse link(@PathParam("id") UUID id);
 
+    /** The personal links to a ballot. People who get none are left out. */
+    @POST
+    @Path("/ballot-links")
+    @Consumes(MediaType.APPLICATION_JSON)
+    BallotLinksResponse ballotLinks(BallotLinksRequest request);
+
+    /** Reports what has become of mails with invitations. */
+    @POST
+    @Path("/invitation-mails")
+    @Consumes(MediaType.APPLICATION_JSON)
+    void reportInvitationMails(MailReportRequest request);
+
     /**
      * Maps an error response to the exception of its status; the client's own mapper has one
      * exception for all.
@@ -127,7 +140,17 @@ public interface UserServiceApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ContactsResponse(List<Contact> contacts) {}
 
-    /** The link of a mail. Only an OPEN one has a path. */
+    /** The link of a mail. Only an OPEN one has a path, and only one to sign in has a code. */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record LinkResponse(String state, @Nullable String path) {}
+    record LinkResponse(String state, @Nullable String path, @Nullable String code) {}
+
+    /** Up to 1,000 people who are asked to vote. */
+    record BallotLinksRequest(UUID spaceId, UUID proposalId, List<UUID> accountIds) {}
+
+    /** The paths of personal links, by account. They are secrets: never store or log them. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record BallotLinksResponse(Map<UUID, String> paths) {}
+
+    /** The state of up to 1,000 mails, which are named by their links. */
+    record MailReportRequest(String state, List<UUID> linkIds) {}
 }

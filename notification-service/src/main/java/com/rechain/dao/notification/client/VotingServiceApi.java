@@ -31,6 +31,24 @@ public interface VotingServiceApi {
             @QueryParam("after") @Nullable UUID after,
             @QueryParam("limit") int limit);
 
+    /** All who can vote, paged like {@link #missingVoters}; 404 until the electorate is frozen. */
+    @GET
+    @Path("/voters")
+    VoterPage voters(
+            @PathParam("proposalId") UUID proposalId,
+            @QueryParam("after") @Nullable UUID after,
+            @QueryParam("limit") int limit);
+
+    /** How many can vote, and how many have. 404 or 409 until voting begins. */
+    @GET
+    @Path("/turnout")
+    TurnoutResponse turnout(@PathParam("proposalId") UUID proposalId);
+
+    /** The certified result, or 404. */
+    @GET
+    @Path("/result")
+    ResultResponse result(@PathParam("proposalId") UUID proposalId);
+
     /** Maps an error response to the exception of its status. */
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
@@ -40,4 +58,12 @@ public interface VotingServiceApi {
     /** One page of voters. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record VoterPage(List<UUID> voters, @Nullable UUID next) {}
+
+    /** The people and the weight that can vote, and those that have. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record TurnoutResponse(long voters, String totalWeight, long ballots, String castWeight) {}
+
+    /** A certified result, with the rule that decided it. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record ResultResponse(String decidedBy, VoteResult result) {}
 }

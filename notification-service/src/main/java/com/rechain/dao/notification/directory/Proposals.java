@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** The published proposals, with the times of their votes. */
 @ApplicationScoped
 public class Proposals {
-    /** How long before the end those are reminded who have not voted. */
-    public static final Duration REMINDED_BEFORE_END = Duration.ofHours(24);
 
     private static final String COLUMNS =
             "SELECT id, space_id, author_id, number, title, phase, started_at, ends_at FROM proposal ";
@@ -53,6 +51,10 @@ public class Proposals {
     private static final String DUE =
             "WHERE remind_at <= ? ORDER BY remind_at LIMIT ? FOR UPDATE SKIP LOCKED";
     private static final String REMINDED = "UPDATE proposal SET remind_at = NULL WHERE id = ?";
+    private static final String MARK_REMINDED =
+            "UPDATE proposal SET reminded_at = ? WHERE id = ? AND (reminded_at IS NULL OR reminded_at <= ?)";
+    private static final String REMINDED_AT =
+            "SELECT reminded_at FROM proposal WHERE id = ? AND reminded_at IS NOT NULL";
 
     private final Primary primary;
 
@@ -85,16 +87,15 @@ public class Proposals {
     }
 
     /** Notes that voting has begun, and plans the reminder. */
-    public void open(KnownProposal proposal, Instant startedAt) {
-        Instant remindAt = proposal.endsAt().minus(REMINDED_BEFORE_END);
-        // Shorter votes need none: their start has just been announced.
-        boolean reminds = remindAt.isAfter(startedAt);
-        update(OPEN, startedAt, reminds ? remindAt : null, proposal.id());
+    public void open(KnownProposal proposal, Instant startedAt, Instant now) {
+        update(OPEN, startedAt, ReminderTime.of(startedAt, proposal.endsAt(), now), proposal.id());
     }
 
     /** Notes that the end of the vote has moved, and with it the reminder. */
-    public void moveEnd(UUID id, Instant endsAt) {
-        update(MOVE_END, endsAt, endsAt.minus(REMINDED_BEFORE_END), id);
+    public void moveEnd(KnownProposal proposal, Instant endsAt) {
+        Instant startedAt = proposal.startedAt();
+        Instant remindAt = startedAt == null ? null : ReminderTime.of(startedAt, endsAt, startedAt);
+        update(MOVE_END, endsAt, remindAt, proposal.id());
     }
 
     /** Notes that the vote is over or canceled. */
@@ -115,6 +116,22 @@ public class Proposals {
             }
             return due;
         });
+    }
+
+    /**
+     * Notes a reminder. Returns false, and notes nothing, if the last one was less than {@code
+     * pause} ago.
+     */
+    public boolean markReminded(UUID id, Instant now, Duration pause) {
+        return primary.call(connection ->
+                Sql.of(MARK_REMINDED).with(now, id, now.minus(pause)).update(connection))
+                == 1;
+    }
+
+    /** When the voters were last reminded; empty if they never were. */
+    public Optional<Instant> remindedAt(UUID id) {
+        return primary.call(connection ->
+                Sql.of(REMINDED_AT).with(id).first(connection, row -> Columns.instant(row, 1)));
     }
 
     /** The proposal, if this service knows it. */

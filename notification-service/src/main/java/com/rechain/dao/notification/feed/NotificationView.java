@@ -2,6 +2,7 @@ package com.rechain.dao.notification.feed;
 
 import com.rechain.dao.notification.directory.KnownProposal;
 import com.rechain.dao.notification.directory.SpaceName;
+import com.rechain.dao.notification.directory.VotePhase;
 import com.rechain.dao.notification.preference.NotificationKind;
 import java.time.Instant;
 import java.util.Objects;
@@ -30,7 +31,11 @@ public record NotificationView(
         @Schema(nullable = true, description = "What the actor wrote about it.")
                 @Nullable String reason,
         @Schema(description = "Since when the app shows it.") Instant shownAt,
-        @Schema(nullable = true) @Nullable Instant readAt) {
+        @Schema(nullable = true) @Nullable Instant readAt,
+        @Schema(
+                        description =
+                                "Whether the vote has a result, or was canceled. That can be before endsAt.")
+                boolean voteOver) {
 
     static NotificationView of(
             Notification notification,
@@ -50,6 +55,7 @@ public record NotificationView(
                 news.actorId(),
                 news.reason(),
                 Objects.requireNonNull(notification.shownAt(), "It is not shown"),
-                notification.readAt());
+                notification.readAt(),
+                proposal != null && proposal.phase() == VotePhase.OVER);
     }
 }

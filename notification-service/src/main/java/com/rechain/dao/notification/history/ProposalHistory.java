@@ -7,6 +7,7 @@ import com.rechain.dao.notification.directory.Installation;
 import com.rechain.dao.notification.directory.Installation.VotesRead;
 import com.rechain.dao.notification.directory.KnownProposal;
 import com.rechain.dao.notification.directory.Proposals;
+import com.rechain.dao.notification.directory.ReminderTime;
 import com.rechain.dao.notification.directory.VotePhase;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -84,11 +85,9 @@ public class ProposalHistory {
         Instant startedAt = vote.startedAt();
         VotePhase phase =
                 over ? VotePhase.OVER : startedAt == null ? VotePhase.PUBLISHED : VotePhase.OPEN;
-        Instant remindAt = vote.endsAt().minus(Proposals.REMINDED_BEFORE_END);
-        boolean reminds =
-                phase == VotePhase.OPEN
-                        && isBefore(startedAt, remindAt)
-                        && !remindAt.isBefore(installedAt);
+        Instant remindAt =
+                startedAt == null ? null : ReminderTime.of(startedAt, vote.endsAt(), startedAt);
+        boolean reminds = phase == VotePhase.OPEN && !isBefore(remindAt, installedAt);
         return new EarlierProposal(
                 new KnownProposal(
                         vote.proposalId(),

@@ -17,6 +17,7 @@ import com.rechain.dao.platform.event.EventHandler;
 import com.rechain.dao.platform.event.EventPayloads;
 import com.rechain.dao.platform.event.PoisonEventException;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ public class ProposalEventHandler implements EventHandler {
     private final Notifications notifications;
     private final Deliveries webhooks;
     private final EventPayloads payloads;
+    private final Clock clock;
 
     ProposalEventHandler(
             Proposals proposals,
@@ -55,13 +57,15 @@ public class ProposalEventHandler implements EventHandler {
             Announcements announcements,
             Notifications notifications,
             Deliveries webhooks,
-            EventPayloads payloads) {
+            EventPayloads payloads,
+            Clock clock) {
         this.proposals = proposals;
         this.members = members;
         this.announcements = announcements;
         this.notifications = notifications;
         this.webhooks = webhooks;
         this.payloads = payloads;
+        this.clock = clock;
     }
 
     /** The fields that are read from all these events. */
@@ -117,10 +121,10 @@ public class ProposalEventHandler implements EventHandler {
     private void follow(Event event, ProposalFacts facts, KnownProposal proposal) {
         switch (event.type()) {
             case STARTED -> {
-                proposals.open(proposal, required(facts.startedAt(), "startedAt"));
+                proposals.open(proposal, required(facts.startedAt(), "startedAt"), clock.instant());
                 announce(proposal, NotificationKind.VOTE_OPENED, null);
             }
-            case EXTENDED -> proposals.moveEnd(proposal.id(), required(facts.endsAt(), "endsAt"));
+            case EXTENDED -> proposals.moveEnd(proposal, required(facts.endsAt(), "endsAt"));
             case CONCLUDED -> {
                 proposals.close(proposal.id());
                 announce(proposal, NotificationKind.RESULT, outcome(facts));

@@ -16,14 +16,14 @@ public interface MailConfig {
 
     /**
      * The address in {@code From}, also with a name: {@code Our coop <votes@example.org>}. Without
-     * one, mails have the name of the platform.
+     * one, mails have the name of the platform. Mails about a space have "Space via" before it.
      */
     @WithDefault("no-reply@localhost")
     String from();
 
     /**
      * The path of the page of a proposal, with <code>{id}</code> for its id. By default, it is the
-     * page of the web app.
+     * page of the web app. With another one, mails have no personal links to ballots.
      */
     Optional<String> proposalPath();
 

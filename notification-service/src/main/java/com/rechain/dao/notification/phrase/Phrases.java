@@ -27,7 +27,7 @@ public class Phrases {
 
     private final Map<Language, Properties> texts = new EnumMap<>(Language.class);
 
-    Phrases() {
+    public Phrases() {
         for (Language language : Language.values()) {
             texts.put(language, load(language));
         }
@@ -64,7 +64,8 @@ public class Phrases {
         return found;
     }
 
-    private static String isolated(Language language, String value) {
+    /** The value, marked so that it keeps its own direction inside a text. */
+    public static String isolated(Language language, String value) {
         char[] characters = value.toCharArray();
         boolean mixed =
                 language.isRightToLeft() || Bidi.requiresBidi(characters, 0, characters.length);

@@ -10,7 +10,7 @@ public enum NotificationKind {
     JOIN_REQUESTED(Timing.DAILY),
     /** A vote has begun in which I can vote. */
     VOTE_OPENED(Timing.AT_ONCE),
-    /** A vote ends within 24 hours, and I have not voted. */
+    /** I have not voted, and the vote ends soon or an admin reminds me. */
     VOTE_ENDS_SOON(Timing.AT_ONCE),
     /** A vote in which I could vote has a result, or was canceled. */
     RESULT(Timing.AT_ONCE),
@@ -29,6 +29,11 @@ public enum NotificationKind {
 
     NotificationKind(Timing mail) {
         this.mail = mail;
+    }
+
+    /** Whether it is of use only while people can vote. */
+    public boolean asksToVote() {
+        return this == VOTE_OPENED || this == VOTE_ENDS_SOON;
     }
 
     /** How people are told who have not chosen. The app shows everything at once. */

@@ -96,17 +96,20 @@ class VoteNewsIT {
         events.concluded(id, space.id(), "SUCCEEDED");
         await().atMost(LIMIT).until(() -> mailbox.getMailsSentTo(address).size() == 2);
 
-        for (Mail mail : mailbox.getMailsSentTo(address)) {
-            assertThat(mail.getText()).containsPattern("Open the proposal:\\s+" + page + "\\s");
-            assertThat(mail.getHtml()).contains("href=\"" + page + "\"");
-        }
+        List<Mail> mails = mailbox.getMailsSentTo(address);
+        assertThat(mails.getFirst().getText())
+                .contains("Vote now:\n" + page + "#vote\n")
+                .doesNotContain("personal");
+        assertThat(mails.getLast().getText()).contains("See the result:\n" + page + "\n");
+        assertThat(mails.getLast().getHtml()).contains("href=\"" + page + "\"");
     }
 
     @Test
     void thoseWhoHaveNotVotedAreRemindedOnceADayBeforeTheEnd() {
         platform.missingVoters(id, voters.subList(0, 3));
-        events.published(id, space.id(), author, TITLE, Events.inHours(24).minusSeconds(1));
-        events.started(id, space.id(), Events.now().minus(Duration.ofHours(2)));
+        events.published(id, space.id(), author, TITLE, Events.inHours(48));
+        events.started(id, space.id(), Events.inHours(-96));
+        events.extended(id, space.id(), Events.inHours(24).minusSeconds(1));
 
         for (UUID late : voters.subList(0, 3)) {
             assertThat(new Inbox(late).awaitOne("VOTE_ENDS_SOON"))
@@ -120,6 +123,30 @@ class VoteNewsIT {
         for (UUID voter : voters.subList(3, 5)) {
             assertThat(new Inbox(voter).of("VOTE_ENDS_SOON")).isEmpty();
         }
+    }
+
+    @Test
+    void aVoteOfThreeHoursRemindsAnHourBeforeItsEnd() {
+        Instant start = Events.now();
+        events.published(id, space.id(), author, TITLE, start.plus(Duration.ofHours(3)));
+        events.started(id, space.id(), start);
+        await().atMost(LIMIT).until(() -> known().phase() == VotePhase.OPEN);
+
+        assertThat(dueAt(start.plus(Duration.ofMinutes(119)))).doesNotContain(id);
+        assertThat(dueAt(start.plus(Duration.ofMinutes(120)))).contains(id);
+    }
+
+    @Test
+    void theResultGoesToTheElectorateOfTheVoteAndNotToTheMembersAtItsStart() {
+        UUID lateInvitee = UUID.randomUUID();
+        platform.facts()
+                .voting(id, "voters", "{\"voters\":[\"%s\"],\"next\":null}".formatted(lateInvitee));
+        events.published(id, space.id(), author, TITLE, Events.inHours(12));
+        events.started(id, space.id(), Events.now());
+
+        events.concluded(id, space.id(), "SUCCEEDED");
+
+        assertThat(new Inbox(lateInvitee).awaitOne("RESULT")).containsEntry("voteOver", true);
     }
 
     @Test

@@ -35,13 +35,13 @@ class ProposalHistoryTest {
         assertThat(earlier.proposal().phase()).isEqualTo(phase);
     }
 
-    // The reminder is due a day before the end.
+    // The reminder is due a day before the end, or when a third of a shorter vote is left.
     @ParameterizedTest
     @CsvSource({
         "2026-05-01T00:00:00Z, 2026-05-12T00:00:00Z, 2026-05-11T00:00:00Z",
         "2026-05-01T00:00:00Z, 2026-05-11T12:00:00Z, 2026-05-10T12:00:00Z",
         "2026-05-01T00:00:00Z, 2026-05-11T11:59:59Z,",
-        "2026-05-10T11:00:00Z, 2026-05-11T11:00:00Z,",
+        "2026-05-10T11:00:00Z, 2026-05-11T11:00:00Z, 2026-05-11T03:00:00Z",
         ", 2026-05-20T00:00:00Z,"
     })
     void onlyRemindersThatWereNotDueYetArePlanned(

@@ -9,6 +9,7 @@ import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.Inbox;
+import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.mailer.Mail;
@@ -24,6 +25,8 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What mails say, to whom they go, and how to unsubscribe from them. */
 @QuarkusTest
@@ -205,6 +208,53 @@ class MailIT {
         assertThat(onlyMailTo(used + "@other.example").getSubject())
                 .isEqualTo("Your password has changed");
         assertThat(mailbox.getMailsSentTo(useless)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, Sign in", "de, Anmelden", "ar, تسجيل الدخول"})
+    void theMailToSignInHasAButtonAndACode(String locale, String button) {
+        UUID link = UUID.randomUUID();
+        platform.signInLink(link, "01234567");
+
+        events.mailRequested("SIGN_IN", link, link + "@people.example", locale);
+
+        Mail mail = SentMails.saved("sign-in-" + locale, onlyMailTo(link + "@people.example"));
+        assertThat(mail.getText())
+                .contains(button + ":\nhttps://dao.example/links/token-" + link, "\n0123 4567\n")
+                .containsPattern("\\D(59|60)\\D+\\n");
+        assertThat(mail.getHtml()).contains(">0123 4567</span>");
+        assertThat(mail.getSubject()).doesNotContain("0123");
+    }
+
+    @Test
+    void theMailToANewcomerSaysThatNoPasswordIsNeeded() {
+        UUID link = UUID.randomUUID();
+        platform.link(link, "OPEN");
+
+        events.mailRequested("ACCEPT_INVITATION", link, link + "@people.example", "en");
+
+        assertThat(SentMails.saved("invitation-en", onlyMailTo(link + "@people.example")).getText())
+                .contains("Hello Ada <b>,", "no password")
+                .doesNotContain("code");
+    }
+
+    @Test
+    void everyMailAboutASpaceLeadsToAPage() {
+        String address = platform.reach(ada, "en", "Ada");
+        SentMails sent = new SentMails(mailbox);
+
+        events.invited(space, ada, owner, "");
+        assertThat(sent.await(address, "Invitation").getText())
+                .contains("See the invitation:\nhttps://dao.example/spaces\n");
+        events.delegated(space, owner, List.of(ada));
+        assertThat(sent.await(address, "delegated").getText())
+                .contains(
+                        "https://dao.example/s/space-"
+                                + space.toString().substring(24)
+                                + "/vote\n");
+        events.refused(space, ada, owner);
+        assertThat(sent.await(address, "refused").getText())
+                .contains("See my spaces:\nhttps://dao.example/spaces\n");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.mail.MessagingException;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +26,8 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mails as a real SMTP server receives them, also after it was down. */
 @QuarkusTest
@@ -60,7 +63,8 @@ class SmtpIT {
 
         MimeMessage mail = onlyMailTo(address);
         assertThat(mail.getSubject()).isEqualTo("Invitation : Café");
-        assertThat(mail.getFrom()[0]).hasToString("Our coop <votes@dao.example>");
+        assertThat(((InternetAddress) mail.getFrom()[0]).getPersonal())
+                .isEqualTo("Café via Our coop");
         assertThat(mail.getHeader("Message-ID"))
                 .singleElement()
                 .asString()
@@ -69,6 +73,56 @@ class SmtpIT {
                 .containsExactly("List-Unsubscribe=One-Click");
         assertThat(mail.getContentType()).startsWith("multipart/alternative");
         assertThat(source(mail)).contains("text/plain", "text/html");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Sons (North), Inc.: boss@bank.example",
+                "=?UTF-8?B?QmFuaw==?=",
+                "é =?UTF-8?B?QmFuaw==?=",
+                "تعاونية الميناء للإسكان والخدمات المشتركة في المدينة"
+            })
+    void theNameOfASpaceStaysTextInTheHeaders(String name) throws MessagingException {
+        UUID other = UUID.randomUUID();
+        events.spaceCreated(other, owner, name);
+        String address = platform.reach(ada, "en", "Ada");
+
+        events.invited(other, ada, owner, "");
+
+        MimeMessage mail = onlyMailTo(address);
+        assertThat(mail.getSubject()).contains(name);
+        assertThat(mail.getFrom()).hasSize(1);
+        InternetAddress from = (InternetAddress) mail.getFrom()[0];
+        assertThat(from.getAddress()).isEqualTo("votes@dao.example");
+        assertThat(from.getPersonal()).isEqualTo(name + " via Our coop");
+    }
+
+    @Test
+    void userServiceLearnsOfInvitationsThatAreDelayedOrRefused() {
+        UUID toAccount = UUID.randomUUID();
+        UUID toAddress = UUID.randomUUID();
+        platform.link(toAccount, "OPEN");
+        platform.link(toAddress, "OPEN");
+        platform.reach(ada, "en", "Ada");
+        smtp.stop();
+        try {
+            events.invited(space, ada, owner, "Come aboard", toAccount);
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .until(() -> platform.facts().reports(toAccount).contains("DELAYED"));
+        } finally {
+            smtp.start();
+        }
+        events.mailRequested("ACCEPT_INVITATION", toAddress, "no address", "en");
+
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(() -> {
+                    assertThat(platform.facts().reports(toAccount))
+                            .containsExactly("DELAYED", "SENT");
+                    assertThat(platform.facts().reports(toAddress)).containsExactly("REFUSED");
+                });
     }
 
     @Test

@@ -234,6 +234,16 @@ public final class Events {
                         .formatted(id, spaceId, outcome, now()));
     }
 
+    /** A ballot was cast with the link of a mail. */
+    public UUID votedByLink(UUID id, UUID spaceId, UUID voterId, Instant castAt) {
+        return send(
+                PROPOSALS,
+                "proposal.voted-by-link.v1",
+                id,
+                "{\"proposalId\":\"%s\",\"spaceId\":\"%s\",\"voterId\":\"%s\",\"castAt\":\"%s\"}"
+                        .formatted(id, spaceId, voterId, castAt));
+    }
+
     public UUID executionFailed(UUID id, UUID spaceId, String detail) {
         return send(
                 PROPOSALS,

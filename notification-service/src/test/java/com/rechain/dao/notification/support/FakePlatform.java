@@ -39,6 +39,7 @@ public final class FakePlatform implements AutoCloseable {
     private final Map<String, String> links = new ConcurrentHashMap<>();
     private final Map<String, List<UUID>> voters = new ConcurrentHashMap<>();
     private final FakeHistory history = new FakeHistory();
+    private final FakeMailFacts facts = new FakeMailFacts();
     private final HttpStub http;
     private volatile boolean votesAway;
 
@@ -58,6 +59,11 @@ public final class FakePlatform implements AutoCloseable {
     /** What is older than this service. */
     public FakeHistory history() {
         return history;
+    }
+
+    /** Results, turnouts, ballot links and reports about mails. */
+    public FakeMailFacts facts() {
+        return facts;
     }
 
     /** Makes a person reachable at an address of their own, which is returned. */
@@ -93,6 +99,20 @@ public final class FakePlatform implements AutoCloseable {
                 "{\"state\":\"%s\",\"path\":\"/links/token-%s\"}".formatted(state, linkId));
     }
 
+    /** Adds an open link to sign in, with its code. */
+    public void signInLink(UUID linkId, String code) {
+        links.put(
+                linkId.toString(),
+                "{\"state\":\"OPEN\",\"path\":\"/links/token-%s\",\"code\":\"%s\"}"
+                        .formatted(linkId, code));
+    }
+
+    /** Takes the time zone out of the profile of a person who can be reached. */
+    public void withoutTimeZone(UUID userId) {
+        contacts.computeIfPresent(
+                userId.toString(), (_, contact) -> contact.replace("\"Europe/Vienna\"", "null"));
+    }
+
     /** Sets who can vote on a proposal and has not. */
     public void missingVoters(UUID proposalId, List<UUID> ids) {
         voters.put(
@@ -114,6 +134,9 @@ public final class FakePlatform implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
+        if (facts.handle(exchange)) {
+            return;
+        }
         URI uri = exchange.getRequestURI();
         String path = uri.getPath();
         Optional<String> past = history.answer(path, parameters(uri.getQuery()));

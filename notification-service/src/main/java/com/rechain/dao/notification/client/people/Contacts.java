@@ -40,12 +40,26 @@ public class Contacts {
         return contacts;
     }
 
+    /**
+     * The paths of the personal links of up to 1,000 people to their ballots, by account. People
+     * who get none are missing, and all are if user-service is too old to make them.
+     */
+    public Map<UUID, String> ballotLinks(UUID spaceId, UUID proposalId, List<UUID> accountIds) {
+        try {
+            return users.ballotLinks(
+                            new UserServiceApi.BallotLinksRequest(spaceId, proposalId, accountIds))
+                    .paths();
+        } catch (NotFoundException _) {
+            return Map.of();
+        }
+    }
+
     /** The link with this id. */
     public MailLink link(UUID linkId) {
         try {
             LinkResponse link = users.link(linkId);
             return link.state().equals("OPEN") && link.path() != null
-                    ? new MailLink.Open(link.path())
+                    ? new MailLink.Open(link.path(), link.code())
                     : new MailLink.Closed();
         } catch (NotFoundException _) {
             return new MailLink.Closed();

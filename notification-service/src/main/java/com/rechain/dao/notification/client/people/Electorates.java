@@ -6,6 +6,7 @@ import com.rechain.dao.notification.client.UserServiceApi.Entry;
 import com.rechain.dao.notification.client.VotingServiceApi;
 import com.rechain.dao.notification.client.VotingServiceApi.VoterPage;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.NotFoundException;
 import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -31,9 +32,18 @@ public class Electorates {
         return new People(page.voters(), page.next());
     }
 
-    /** The members of the space who had weight at an instant. */
-    public People at(UUID spaceId, Instant instant, @Nullable UUID after, int limit) {
-        ElectoratePage page = users.electorate(spaceId, instant.toString(), after, limit);
-        return new People(page.entries().stream().map(Entry::userId).toList(), page.next());
+    /**
+     * All who could vote on the proposal, also those who have joined by an invitation since it
+     * began. If voting-service is too old to tell, it is the members who had weight at the start.
+     */
+    public People all(
+            UUID proposalId, UUID spaceId, Instant startedAt, @Nullable UUID after, int limit) {
+        try {
+            VoterPage page = votes.voters(proposalId, after, limit);
+            return new People(page.voters(), page.next());
+        } catch (NotFoundException _) {
+            ElectoratePage page = users.electorate(spaceId, startedAt.toString(), after, limit);
+            return new People(page.entries().stream().map(Entry::userId).toList(), page.next());
+        }
     }
 }

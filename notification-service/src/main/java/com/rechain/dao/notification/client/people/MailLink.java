@@ -1,9 +1,16 @@
 package com.rechain.dao.notification.client.people;
 
+import org.jspecify.annotations.Nullable;
+
 /** The link of a mail, as user-service knows it when the mail is sent. */
 public sealed interface MailLink {
-    /** It can still be used. {@code path} is its path on the platform. */
-    record Open(String path) implements MailLink {}
+    /**
+     * It can still be used.
+     *
+     * @param path its path on the platform
+     * @param code digits that do the same on another device; only a link to sign in has them
+     */
+    record Open(String path, @Nullable String code) implements MailLink {}
 
     /** It was used or revoked, has expired, or does not exist. The mail would be of no use. */
     record Closed() implements MailLink {}

@@ -5,10 +5,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A mail that is ready to be sent.
  *
+ * @param senderPrefix stands before the name of the sender, as in "Harbour via"; may be empty
  * @param unsubscribeUrl the page to unsubscribe from such mails; null if a person has to get them
  */
 public record Letter(
         String address,
+        String senderPrefix,
         String subject,
         String text,
         String html,

@@ -38,8 +38,29 @@ class LetterWriter {
             Language language,
             LetterContent content,
             @Nullable String unsubscribeUrl) {
-        Map<String, Object> values = new HashMap<>();
+        Map<String, Object> values = values(language, content);
+        List<Link> footerLinks =
+                unsubscribeUrl == null
+                        ? List.of()
+                        : List.of(
+                                new Link(
+                                        phrases.text(language, "footer.unsubscribe"),
+                                        unsubscribeUrl));
+        values.put("footerLinks", Link.values(footerLinks));
+        String space = content.space();
+        return new Letter(
+                address,
+                space == null ? "" : space + " " + phrases.text(language, "sender.via"),
+                oneLine(content.subject()),
+                templates.fill("letter.txt", "letter", values),
+                templates.fill("letter.html", "letter", values),
+                unsubscribeUrl);
+    }
+
+    private Map<String, Object> values(Language language, LetterContent content) {
+        Map<String, Object> values = new HashMap<>(content.main().values());
         String name = content.name();
+        String code = content.code();
         values.put("language", language.code());
         values.put("direction", language.direction());
         values.put("platform", platform);
@@ -50,26 +71,20 @@ class LetterWriter {
                 name == null
                         ? List.of()
                         : List.of(phrases.text(language, "hello", Map.of("name", name))));
-        values.put("title", content.title());
-        values.put("paragraphs", content.paragraphs());
         values.put("items", content.items().stream().map(Item::values).toList());
-        values.put("links", Link.values(content.links()));
-        values.put("footer", content.footer());
         values.put(
-                "footerLinks",
-                unsubscribeUrl == null
+                "codes",
+                code == null
                         ? List.of()
-                        : Link.values(
-                                List.of(
-                                        new Link(
-                                                phrases.text(language, "footer.unsubscribe"),
-                                                unsubscribeUrl))));
-        return new Letter(
-                address,
-                oneLine(content.title()),
-                templates.fill("letter.txt", "letter", values),
-                templates.fill("letter.html", "letter", values),
-                unsubscribeUrl);
+                        : List.of(
+                                Map.of(
+                                        "text",
+                                        phrases.text(language, "mail.code"),
+                                        "digits",
+                                        code)));
+        values.put("notes", content.main().notes());
+        values.put("footer", content.footer());
+        return values;
     }
 
     /** A subject must not begin another header. */

@@ -1,35 +1,58 @@
 package com.rechain.dao.notification.mail.letter;
 
+import com.ibm.icu.text.TimeZoneNames;
+import com.ibm.icu.util.TimeZone;
 import com.rechain.dao.notification.phrase.Language;
+import com.rechain.dao.notification.phrase.Phrases;
+import jakarta.enterprise.context.ApplicationScoped;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.FormatStyle;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes instants as people read them: in their language and time zone. */
-final class LocalTimes {
+@ApplicationScoped
+class LocalTimes {
     private static final DateTimeFormatter FORMAT =
-            new DateTimeFormatterBuilder()
-                    .append(
-                            DateTimeFormatter.ofLocalizedDateTime(
-                                    FormatStyle.FULL, FormatStyle.SHORT))
-                    .appendPattern(" (zzz)")
-                    .toFormatter();
-
+            DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL, FormatStyle.SHORT);
+    private static final DateTimeFormatter ABBREVIATION =
+            DateTimeFormatter.ofPattern("zzz", Locale.ROOT);
     private static final ZoneId DEFAULT = ZoneId.of("UTC");
 
-    private LocalTimes() {}
+    private final Phrases phrases;
+
+    LocalTimes(Phrases phrases) {
+        this.phrases = phrases;
+    }
 
     /**
-     * The date, the time and the zone of {@code instant}.
+     * The date and the time of {@code instant}, and the zone by its city: "(Berlin time)".
      *
      * @param timeZone a time zone that the reader knows; UTC if it is null or unknown
      */
-    static String text(Instant instant, Language language, @Nullable String timeZone) {
-        return FORMAT.withLocale(language.locale()).format(instant.atZone(zone(timeZone)));
+    String text(Instant instant, Language language, @Nullable String timeZone) {
+        ZonedDateTime time = instant.atZone(zone(timeZone));
+        return FORMAT.withLocale(language.locale()).format(time)
+                + " ("
+                + zoneName(time, language)
+                + ")";
+    }
+
+    private String zoneName(ZonedDateTime time, Language language) {
+        String id = TimeZone.getCanonicalID(time.getZone().getId());
+        // Zones such as UTC and Etc/GMT+3 have no city.
+        String city =
+                id == null || id.startsWith("Etc/")
+                        ? null
+                        : TimeZoneNames.getInstance(language.locale()).getExemplarLocationName(id);
+        return city == null
+                ? ABBREVIATION.format(time)
+                : phrases.text(language, "time.zone", Map.of("city", city));
     }
 
     private static ZoneId zone(@Nullable String timeZone) {

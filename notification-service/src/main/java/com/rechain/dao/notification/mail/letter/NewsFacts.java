@@ -1,6 +1,7 @@
 package com.rechain.dao.notification.mail.letter;
 
 import com.rechain.dao.notification.client.Contact;
+import com.rechain.dao.notification.client.VotingServiceApi.ResultResponse;
 import com.rechain.dao.notification.client.people.MailLink;
 import com.rechain.dao.notification.directory.KnownProposal;
 import com.rechain.dao.notification.directory.SpaceName;
@@ -8,7 +9,9 @@ import com.rechain.dao.notification.feed.Notification;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param people the readers, and the people whom the news names
  * @param timeZones by the space whose votes end in them
  * @param links by which the readers can answer
+ * @param results looks up the result of a proposal
+ * @param ballotPaths looks up the personal links to a proposal, by reader
  */
 record NewsFacts(
         Map<UUID, List<Notification>> notifications,
@@ -25,7 +30,9 @@ record NewsFacts(
         Map<UUID, KnownProposal> proposals,
         Map<UUID, Contact> people,
         Map<UUID, String> timeZones,
-        Map<UUID, MailLink> links) {
+        Map<UUID, MailLink> links,
+        Function<UUID, Optional<ResultResponse>> results,
+        Function<UUID, Map<UUID, String>> ballotPaths) {
     List<Notification> in(ClaimedMail mail) {
         return notifications.getOrDefault(mail.id(), List.of());
     }

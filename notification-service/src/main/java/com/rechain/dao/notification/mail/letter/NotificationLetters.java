@@ -6,10 +6,7 @@ import com.rechain.dao.notification.directory.KnownProposal;
 import com.rechain.dao.notification.directory.SpaceName;
 import com.rechain.dao.notification.feed.News;
 import com.rechain.dao.notification.feed.Notification;
-import com.rechain.dao.notification.feed.Variant;
-import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.notification.mail.letter.LetterContent.Item;
-import com.rechain.dao.notification.mail.letter.LetterContent.Link;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.phrase.Language;
 import com.rechain.dao.notification.phrase.Phrases;
@@ -18,41 +15,40 @@ import com.rechain.dao.notification.unsubscribe.Subscription;
 import com.rechain.dao.notification.unsubscribe.UnsubscribeLinks;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 /** Writes mails about notifications: about a single one, or a summary of several. */
 @ApplicationScoped
 class NotificationLetters {
-    private static final int MOST_ITEMS = 50;
-    private static final String WEB_APP_PATH = "/p/{id}";
+    private static final int MAX_ITEMS = 50;
+
+    /** The subject of a summary takes titles up to this length, and always the first. */
+    private static final int MAX_SUBJECT = 100;
 
     private final Phrases phrases;
+    private final NewsItems news;
     private final LetterWriter writer;
     private final UnsubscribeLinks unsubscribe;
-    private final String publicUrl;
-    private final String proposalUrl;
     private final Clock clock;
 
     NotificationLetters(
             Phrases phrases,
+            NewsItems news,
             LetterWriter writer,
             UnsubscribeLinks unsubscribe,
-            MailConfig config,
-            @ConfigProperty(name = "dao.public-url") String publicUrl,
             Clock clock) {
         this.phrases = phrases;
+        this.news = news;
         this.writer = writer;
         this.unsubscribe = unsubscribe;
-        this.publicUrl = publicUrl.replaceAll("/+$", "");
-        this.proposalUrl = this.publicUrl + config.proposalPath().orElse(WEB_APP_PATH);
         this.clock = clock;
     }
 
@@ -62,41 +58,49 @@ class NotificationLetters {
         if (reader == null || address == null) {
             return new Draft.Useless("The account has no confirmed address");
         }
-        Language language = Language.of(reader.locale());
-        List<Notification> current =
-                facts.in(mail).stream().filter(one -> isCurrent(one.news(), facts)).toList();
+        List<Notification> current = current(facts.in(mail), facts);
         if (current.isEmpty()) {
             return new Draft.Useless("The vote is over, or the invitation was answered");
         }
-        List<Item> items =
-                current.stream()
-                        .limit(MOST_ITEMS)
-                        .map(one -> item(one.news(), language, reader, facts))
-                        .toList();
+        Language language = Language.of(reader.locale());
+        Subscription subscription = new Subscription(reader.id(), onlyKind(current), language);
         return new Draft.Ready(
                 writer.write(
                         address,
                         language,
-                        items.size() == 1
-                                ? single(items.getFirst(), language, reader)
-                                : summary(items, current.size(), language, reader),
-                        unsubscribe.url(
-                                new Subscription(reader.id(), onlyKind(current), language))));
+                        content(current, reader, facts),
+                        unsubscribe.url(subscription)));
+    }
+
+    /** What is still worth telling. Votes come first, each once, and then results. */
+    private List<Notification> current(List<Notification> all, NewsFacts facts) {
+        Set<UUID> votes = new HashSet<>();
+        return all.stream()
+                .filter(one -> isCurrent(one.news(), facts))
+                .filter(one ->
+                        !one.news().kind().asksToVote()
+                                || votes.add(Objects.requireNonNull(one.news().proposalId())))
+                .sorted(Comparator.comparingInt(one -> rank(one.news().kind())))
+                .toList();
+    }
+
+    private static int rank(NotificationKind kind) {
+        if (kind.asksToVote()) {
+            return 0;
+        }
+        return kind == NotificationKind.RESULT ? 1 : 2;
     }
 
     /**
      * A vote that has ended since the notification needs no mail that asks to vote, and an
      * invitation that was answered or revoked needs none at all.
      */
-    private boolean isCurrent(News news, NewsFacts facts) {
-        if (facts.link(news.linkId()) instanceof MailLink.Closed) {
+    private boolean isCurrent(News one, NewsFacts facts) {
+        if (facts.link(one.linkId()) instanceof MailLink.Closed) {
             return false;
         }
-        boolean asksToVote =
-                news.kind() == NotificationKind.VOTE_OPENED
-                        || news.kind() == NotificationKind.VOTE_ENDS_SOON;
-        KnownProposal proposal = facts.proposal(news.proposalId());
-        return !asksToVote || (proposal != null && proposal.isOpenAt(clock.instant()));
+        KnownProposal proposal = facts.proposal(one.proposalId());
+        return !one.kind().asksToVote() || (proposal != null && proposal.isOpenAt(clock.instant()));
     }
 
     private static @Nullable NotificationKind onlyKind(List<Notification> notifications) {
@@ -105,77 +109,55 @@ class NotificationLetters {
         return kinds.size() == 1 ? kinds.iterator().next() : null;
     }
 
-    private LetterContent single(Item item, Language language, Contact reader) {
-        return new LetterContent(
-                reader.displayName(),
-                item.title(),
-                item.paragraphs(),
-                List.of(),
-                item.links(),
-                List.of(phrases.text(language, "footer.why")));
+    private static @Nullable String onlySpace(List<Notification> notifications, NewsFacts facts) {
+        UUID first = notifications.getFirst().news().spaceId();
+        SpaceName space = facts.space(first);
+        boolean same =
+                notifications.stream().allMatch(one -> Objects.equals(first, one.news().spaceId()));
+        return same && space != null ? space.name() : null;
     }
 
-    private LetterContent summary(List<Item> items, int count, Language language, Contact reader) {
+    private LetterContent content(List<Notification> current, Contact reader, NewsFacts facts) {
+        Language language = Language.of(reader.locale());
+        List<Item> items =
+                current.stream()
+                        .limit(MAX_ITEMS)
+                        .map(one -> news.write(one, reader, facts))
+                        .toList();
+        String space = onlySpace(current, facts);
+        String footer = phrases.text(language, "footer.why");
+        if (items.size() == 1) {
+            return LetterContent.of(reader.displayName(), space, items.getFirst(), footer);
+        }
+        Item main =
+                new Item(
+                        phrases.text(language, "summary.title"),
+                        List.of(phrases.text(language, "summary.text")),
+                        List.of(),
+                        List.of(),
+                        items.stream().flatMap(item -> item.notes().stream()).distinct().toList());
         return new LetterContent(
                 reader.displayName(),
-                phrases.text(language, "summary.title", Map.of("count", Integer.toString(count))),
-                List.of(phrases.text(language, "summary.text")),
+                space,
+                subject(items, current.size(), language),
+                main,
                 items,
-                List.of(),
-                List.of(phrases.text(language, "footer.why")));
+                null,
+                List.of(footer));
     }
 
-    private Item item(News news, Language language, Contact reader, NewsFacts facts) {
-        Variant variant = news.variant();
-        String key = "news." + news.kind() + (variant == null ? "" : "." + variant);
-        Map<String, String> values = values(news, language, reader, facts);
-        List<String> paragraphs = new ArrayList<>();
-        paragraphs.add(phrases.text(language, key + ".text", values));
-        String reason = news.reason();
-        if (reason != null) {
-            boolean isMessage =
-                    news.kind() == NotificationKind.INVITED
-                            || news.kind() == NotificationKind.JOIN_REQUESTED;
-            paragraphs.add(isMessage ? reason : phrases.text(language, "news.reason", values));
+    private String subject(List<Item> items, int count, Language language) {
+        StringBuilder titles = new StringBuilder(items.getFirst().title());
+        int named = 1;
+        while (named < items.size()
+                && titles.length() + items.get(named).title().length() <= MAX_SUBJECT) {
+            titles.append(" · ").append(items.get(named++).title());
         }
-        String title = phrases.text(language, key + ".title", values);
-        return new Item(title, paragraphs, links(news, language, facts));
-    }
-
-    private List<Link> links(News news, Language language, NewsFacts facts) {
-        if (facts.link(news.linkId()) instanceof MailLink.Open(String path)) {
-            return List.of(
-                    new Link(
-                            phrases.text(language, "mail.ACCEPT_INVITATION.button"),
-                            publicUrl + path));
-        }
-        UUID proposalId = news.proposalId();
-        return proposalId == null
-                ? List.of()
-                : List.of(
-                        new Link(
-                                phrases.text(language, "news.open"),
-                                proposalUrl.replace("{id}", proposalId.toString())));
-    }
-
-    private Map<String, String> values(
-            News news, Language language, Contact reader, NewsFacts facts) {
-        Map<String, String> values = new HashMap<>();
-        SpaceName space = facts.space(news.spaceId());
-        Contact actor = facts.person(news.actorId());
-        String name = actor == null ? null : actor.displayName();
-        values.put("space", space == null ? phrases.text(language, "space") : space.name());
-        values.put("actor", name == null ? phrases.text(language, "someone") : name);
-        KnownProposal proposal = facts.proposal(news.proposalId());
-        if (proposal != null) {
-            values.put("proposal", proposal.title());
-            String timeZone = facts.timeZone(reader, news.spaceId());
-            values.put("end", LocalTimes.text(proposal.endsAt(), language, timeZone));
-        }
-        String reason = news.reason();
-        if (reason != null) {
-            values.put("reason", reason);
-        }
-        return values;
+        return named == count
+                ? titles.toString()
+                : titles
+                        + " · "
+                        + phrases.text(
+                                language, "more", Map.of("count", Integer.toString(count - named)));
     }
 }

@@ -2,11 +2,14 @@ package com.rechain.dao.notification.mail.letter;
 
 import com.rechain.dao.notification.client.people.Contacts;
 import com.rechain.dao.notification.client.people.MailLink;
+import com.rechain.dao.notification.mail.letter.LetterContent.Item;
 import com.rechain.dao.notification.mail.letter.LetterContent.Link;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.phrase.Language;
 import com.rechain.dao.notification.phrase.Phrases;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the mails that user-service asks for, such as one to confirm an address. Their link is
@@ -25,18 +28,24 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 public class RequestedLetters {
     private final Phrases phrases;
     private final LetterWriter writer;
+    private final Buttons buttons;
+    private final LocalTimes times;
     private final Contacts contacts;
-    private final String publicUrl;
+    private final Clock clock;
 
     RequestedLetters(
             Phrases phrases,
             LetterWriter writer,
+            Buttons buttons,
+            LocalTimes times,
             Contacts contacts,
-            @ConfigProperty(name = "dao.public-url") String publicUrl) {
+            Clock clock) {
         this.phrases = phrases;
         this.writer = writer;
+        this.buttons = buttons;
+        this.times = times;
         this.contacts = contacts;
-        this.publicUrl = publicUrl.replaceAll("/+$", "");
+        this.clock = clock;
     }
 
     /** Whether there are texts for this kind of mail. */
@@ -45,27 +54,31 @@ public class RequestedLetters {
     }
 
     Draft write(ClaimedMail mail) {
-        String address = Objects.requireNonNull(mail.address(), "The mail has no address");
-        Language language = Language.of(mail.locale());
         UUID linkId = mail.linkId();
         if (linkId == null) {
-            return ready(mail, address, language, List.of());
+            return ready(mail, null);
         }
         return switch (contacts.link(linkId)) {
             case MailLink.Closed _ -> new Draft.Useless("The link is not valid any more");
-            case MailLink.Open(String path) ->
-                    ready(
-                            mail,
-                            address,
-                            language,
-                            List.of(
-                                    new Link(
-                                            phrases.text(language, key(mail, "button")),
-                                            publicUrl + path)));
+            case MailLink.Open link -> ready(mail, link);
         };
     }
 
-    private Draft ready(ClaimedMail mail, String address, Language language, List<Link> links) {
+    private Draft ready(ClaimedMail mail, MailLink.@Nullable Open link) {
+        String address = Objects.requireNonNull(mail.address(), "The mail has no address");
+        Language language = Language.of(mail.locale());
+        String code = link == null ? null : link.code();
+        LetterContent content =
+                LetterContent.of(
+                                mail.values().get("displayName"),
+                                mail.values().get("space"),
+                                item(mail, link, language),
+                                phrases.text(language, "mail.ignore"))
+                        .withCode(code == null ? null : code.replaceAll("(\\d{4})(?=\\d)", "$1 "));
+        return new Draft.Ready(writer.write(address, language, content, null));
+    }
+
+    private Item item(ClaimedMail mail, MailLink.@Nullable Open link, Language language) {
         Map<String, String> values = new HashMap<>(mail.values());
         values.putIfAbsent("space", phrases.text(language, "space"));
         values.putIfAbsent("invitedBy", phrases.text(language, "someone"));
@@ -75,20 +88,40 @@ public class RequestedLetters {
         if (message != null && !message.isBlank()) {
             paragraphs.add(message);
         }
-        Instant expiresAt = mail.expiresAt();
-        if (!links.isEmpty() && expiresAt != null) {
-            String end = LocalTimes.text(expiresAt, language, values.get("timeZone"));
-            paragraphs.add(phrases.text(language, "mail.until", Map.of("end", end)));
+        List<Link> links =
+                link == null
+                        ? List.of()
+                        : List.of(buttons.to(link.path(), language, key(mail, "button")));
+        return new Item(
+                phrases.text(language, key(mail, "title"), values),
+                paragraphs,
+                List.of(),
+                links,
+                link == null ? List.of() : notes(mail, link, language));
+    }
+
+    private List<String> notes(ClaimedMail mail, MailLink.Open link, Language language) {
+        List<String> notes = new ArrayList<>();
+        if (phrases.has(key(mail, "note"))) {
+            notes.add(phrases.text(language, key(mail, "note")));
         }
-        LetterContent content =
-                new LetterContent(
-                        values.get("displayName"),
-                        phrases.text(language, key(mail, "title"), values),
-                        paragraphs,
-                        List.of(),
-                        links,
-                        List.of(phrases.text(language, "mail.ignore")));
-        return new Draft.Ready(writer.write(address, language, content, null));
+        Instant expiresAt = mail.expiresAt();
+        if (expiresAt != null && link.code() != null) {
+            // A code lasts minutes, and the time zone of its reader is often unknown.
+            long minutes =
+                    Math.max(
+                            1,
+                            Duration.between(clock.instant(), expiresAt)
+                                    .plusSeconds(30)
+                                    .toMinutes());
+            notes.add(
+                    phrases.text(
+                            language, "mail.minutes", Map.of("minutes", Long.toString(minutes))));
+        } else if (expiresAt != null) {
+            String end = times.text(expiresAt, language, mail.values().get("timeZone"));
+            notes.add(phrases.text(language, "mail.until", Map.of("end", end)));
+        }
+        return notes;
     }
 
     private static String key(ClaimedMail mail, String part) {

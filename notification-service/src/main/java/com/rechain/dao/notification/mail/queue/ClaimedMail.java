@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A mail that the caller has to send. No other instance does so until the lease ends.
  *
- * @param kind {@link #NOTIFICATIONS}, or the kind of a mail that user-service asked for
- * @param address null for notifications: they go to the address that the account has confirmed
+ * @param kind {@link #NOTIFICATIONS}, {@link #LINK_BALLOT}, or the kind of a mail that user-service
+ *     asked for
+ * @param address null if it goes to the address that the account has confirmed
  * @param tries how often it was tried, with this time
  * @param expiresAt until when its link can be used; null if it has none
  * @param claimedUntil identifies the lease. If another lease has replaced it, the result is ignored
@@ -29,11 +30,18 @@ public record ClaimedMail(
     /** The kind of mails about notifications. */
     static final String NOTIFICATIONS = "NOTIFICATIONS";
 
+    /** The kind of mails that confirm a ballot which was cast with a personal link. */
+    public static final String LINK_BALLOT = "LINK_BALLOT";
+
     public ClaimedMail {
         values = Map.copyOf(values);
     }
 
     public boolean isAboutNotifications() {
         return kind.equals(NOTIFICATIONS);
+    }
+
+    public boolean confirmsBallot() {
+        return kind.equals(LINK_BALLOT);
     }
 }

@@ -27,6 +27,7 @@ public class MailQueue {
 
     private final Primary primary;
     private final MailRows rows;
+    private final InvitationMailReports reports;
     private final MailConfig config;
     private final OldRows oldRows;
     private final MeterRegistry metrics;
@@ -37,12 +38,14 @@ public class MailQueue {
     MailQueue(
             Primary primary,
             MailRows rows,
+            InvitationMailReports reports,
             MailConfig config,
             OldRows oldRows,
             MeterRegistry metrics,
             Clock clock) {
         this.primary = primary;
         this.rows = rows;
+        this.reports = reports;
         this.config = config;
         this.oldRows = oldRows;
         this.metrics = metrics;
@@ -51,7 +54,7 @@ public class MailQueue {
         metrics.gauge("dao.mail.oldest.age.seconds", oldestAgeSeconds);
     }
 
-    /** Queues a mail that user-service asks for, in the current transaction. */
+    /** Queues a mail that is no notification, in the current transaction. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void request(MailRequest mail) {
         Instant now = clock.instant();
@@ -90,6 +93,7 @@ public class MailQueue {
                 tried.stream().map(one -> MailOutcome.of(one, config, now)).toList();
         primary.transact(connection -> {
             rows.store(connection, outcomes, now);
+            reports.add(connection, outcomes);
             return outcomes;
         });
         outcomes.forEach(this::report);

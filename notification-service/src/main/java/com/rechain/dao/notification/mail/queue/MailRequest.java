@@ -6,9 +6,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mail that user-service asks for, such as one to confirm an address.
+ * A mail that is sent whatever its reader has chosen, such as one to confirm an address.
  *
  * @param kind which mail, such as {@code CONFIRM_ADDRESS}
+ * @param address null for the address that the account has confirmed
  * @param linkId the link that the mail is about; null if it has none
  * @param values texts for the places in the mail
  * @param expiresAt when the mail becomes useless; null if it does not
@@ -17,7 +18,7 @@ public record MailRequest(
         UUID id,
         String kind,
         @Nullable UUID accountId,
-        String address,
+        @Nullable String address,
         @Nullable String locale,
         @Nullable UUID linkId,
         Map<String, String> values,

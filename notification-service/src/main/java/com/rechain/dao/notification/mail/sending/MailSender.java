@@ -26,13 +26,13 @@ class MailSender {
 
     private final ReactiveMailer mailer;
     private final MailConfig config;
-    private final String sender;
+    private final String platform;
     private final String host;
 
     MailSender(ReactiveMailer mailer, MailConfig config, BrandConfig brand) {
         this.mailer = mailer;
         this.config = config;
-        this.sender = Sender.of(config.from(), brand.name().map(BrandName::text).orElse(""));
+        this.platform = brand.name().orElse(BrandName.DEFAULT).text();
         this.host = config.from().replaceAll("^.*@|>.*$", "");
     }
 
@@ -49,9 +49,9 @@ class MailSender {
     private Mail mail(UUID mailId, Letter letter) {
         Mail mail =
                 new Mail()
-                        .setFrom(sender)
+                        .setFrom(Sender.of(config.from(), platform, letter.senderPrefix()))
                         .addTo(letter.address())
-                        .setSubject(letter.subject())
+                        .setSubject(Sender.subject(letter.subject()))
                         .setText(letter.text())
                         .setHtml(letter.html())
                         // The same for every try, so that a mail program can recognize a double.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.notification.client.Contact;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,9 @@ class NewsFactsTest {
                     Map.of(),
                     Map.of(),
                     Map.of(HARBOUR, "Europe/Berlin"),
-                    Map.of());
+                    Map.of(),
+                    _ -> Optional.empty(),
+                    _ -> Map.of());
 
     @Test
     void timesAreInTheReadersTimeZoneOrElseInThatOfTheSpace() {

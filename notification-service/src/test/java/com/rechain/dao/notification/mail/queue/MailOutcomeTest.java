@@ -40,6 +40,20 @@ class MailOutcomeTest {
         assertThat(never.nextTry()).isNull();
     }
 
+    @Test
+    void invitersAreToldOfFailuresButNotOfAShortDelay() {
+        MailResult failure = new MailResult.Delayed("No connection");
+        Duration day = Duration.ofDays(1);
+
+        assertThat(InvitationMailReports.state(outcome(failure, Duration.ZERO), true))
+                .contains("GIVEN_UP");
+        assertThat(InvitationMailReports.state(outcome(new MailResult.Dropped("Off"), day), false))
+                .contains("TURNED_OFF");
+        assertThat(InvitationMailReports.state(outcome(failure, day), true)).isEmpty();
+        assertThat(InvitationMailReports.state(outcome(new MailResult.Sent(), day), true))
+                .isEmpty();
+    }
+
     private MailOutcome outcome(MailResult result, Duration left) {
         ClaimedMail mail =
                 new ClaimedMail(

@@ -19,7 +19,7 @@ class SenderTest {
         "dao@example.org, '', dao@example.org",
     })
     void aSenderWithoutANameGetsThatOfThePlatform(String from, String platform, String field) {
-        assertThat(Sender.of(from, platform)).isEqualTo(field);
+        assertThat(Sender.of(from, platform, "")).isEqualTo(field);
     }
 
     @ParameterizedTest
@@ -30,7 +30,7 @@ class SenderTest {
                 "تعاونية الميناء للإسكان والخدمات المشتركة في المدينة"
             })
     void mailProgramsReadTheNameAsItWasWritten(String name) throws AddressException {
-        String field = Sender.of("dao@example.org", name);
+        String field = Sender.of("dao@example.org", name, "");
 
         assertThat(field).matches("\\p{ASCII}+");
         assertThat(field.split(" "))
@@ -43,7 +43,7 @@ class SenderTest {
 
     @Test
     void aNameCannotAddAnotherFieldOrAddress() {
-        assertThat(Sender.of("dao@example.org", "A\r\nBcc: <b@example.org> \"x\""))
-                .isEqualTo("\"A Bcc: b@example.org x\" <dao@example.org>");
+        assertThat(Sender.of("dao@example.org", "Coop", "A\r\nBcc: <b@example.org> \"x\" via"))
+                .isEqualTo("\"A Bcc: b@example.org x via Coop\" <dao@example.org>");
     }
 }

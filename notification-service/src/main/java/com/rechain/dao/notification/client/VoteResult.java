@@ -1,0 +1,39 @@
+package com.rechain.dao.notification.client;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a result document that mails show. Its numbers are decimal strings.
+ *
+ * @param system the voting system, such as {@code ranked-choice}
+ * @param scores in the order of the options
+ * @param winners the numbers of options, from 1; so is {@code tied}
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record VoteResult(
+        String system,
+        String outcome,
+        Eligible eligible,
+        Cast cast,
+        List<Score> scores,
+        List<Integer> winners,
+        List<Integer> tied) {
+
+    /**
+     * All who could have voted.
+     *
+     * @param represented how many had a delegate vote for them; null unless the quorum counts them
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Eligible(String voters, String weight, @Nullable String represented) {}
+
+    /** All who have voted. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Cast(String ballots, String weight) {}
+
+    /** What an option came to. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Score(int choice, String label, String score) {}
+}

@@ -1,0 +1,27 @@
+package com.rechain.dao.notification.directory;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Computes when those are reminded who have not voted. */
+public final class ReminderTime {
+    private static final Duration MAX_BEFORE_END = Duration.ofHours(24);
+    private static final Duration MIN_AFTER_OPENING = Duration.ofMinutes(20);
+
+    private ReminderTime() {}
+
+    /**
+     * The time when a third of the vote is left, or a day if that is less. Null if that would be
+     * right after the opening, as in votes of less than half an hour.
+     *
+     * @param announcedAt when people were told that the vote has begun
+     */
+    public static @Nullable Instant of(Instant startedAt, Instant endsAt, Instant announcedAt) {
+        Duration third =
+                Duration.between(startedAt, endsAt).dividedBy(3).truncatedTo(ChronoUnit.SECONDS);
+        Instant due = endsAt.minus(third.compareTo(MAX_BEFORE_END) < 0 ? third : MAX_BEFORE_END);
+        return due.isBefore(announcedAt.plus(MIN_AFTER_OPENING)) ? null : due;
+    }
+}

@@ -1,0 +1,123 @@
+package com.rechain.dao.notification.mail.queue;
+
+import com.rechain.dao.notification.client.UserServiceApi;
+import com.rechain.dao.notification.client.UserServiceApi.MailReportRequest;
+import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.platform.sql.Columns;
+import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.sql.Sql;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.logging.Logger;
+
+/**
+ * Tells user-service which mails with invitations were not delivered, so that inviters see it. A
+ * report is stored with the result of its mail, and deleted when user-service has it.
+ */
+@ApplicationScoped
+class InvitationMailReports {
+    private static final Logger LOG = Logger.getLogger(InvitationMailReports.class);
+
+    /** Shorter delays are not reported. */
+    private static final int DELAYED_AFTER_TRIES = 3;
+
+    private static final String ADD = "INSERT IGNORE INTO invitation_mail_report (state, link_id) ";
+    // An invitation by address has a mail of its own. That of an account is a notification.
+    private static final List<String> LINKS_OF_MAILS =
+            List.of(
+                    "SELECT ?, link_id FROM mail WHERE kind = 'ACCEPT_INVITATION' AND link_id IS NOT NULL AND id IN ",
+                    "SELECT ?, link_id FROM notification WHERE link_id IS NOT NULL AND mail_id IN ");
+    private static final String WAITING =
+            "SELECT state, link_id FROM invitation_mail_report ORDER BY state, link_id LIMIT 1000";
+    private static final String REMOVE =
+            "DELETE FROM invitation_mail_report WHERE state = ? AND link_id IN ";
+
+    private final Primary primary;
+    private final UserServiceApi users;
+    private final MailConfig config;
+
+    InvitationMailReports(Primary primary, @RestClient UserServiceApi users, MailConfig config) {
+        this.primary = primary;
+        this.users = users;
+        this.config = config;
+    }
+
+    private record Report(String state, UUID linkId) {}
+
+    /** Stores the reports about these outcomes. Mails that were sent at once cost nothing. */
+    void add(Connection connection, List<MailOutcome> outcomes) throws SQLException {
+        Map<String, List<UUID>> mails = new TreeMap<>();
+        for (MailOutcome outcome : outcomes) {
+            state(outcome, config.enabled())
+                    .ifPresent(state ->
+                            mails.computeIfAbsent(state, _ -> new ArrayList<>())
+                                    .add(outcome.mail().id()));
+        }
+        for (Map.Entry<String, List<UUID>> same : mails.entrySet()) {
+            for (String links : LINKS_OF_MAILS) {
+                Sql.of(ADD)
+                        .add(links, same.getKey())
+                        .add(Sql.marks(same.getValue().size()), same.getValue().toArray())
+                        .update(connection);
+            }
+        }
+    }
+
+    /** What user-service is told of an outcome; empty if nothing. */
+    static Optional<String> state(MailOutcome outcome, boolean mailEnabled) {
+        if (!mailEnabled) {
+            return Optional.of("TURNED_OFF");
+        }
+        int tries = outcome.mail().tries();
+        boolean reported =
+                switch (outcome.name()) {
+                    case "REFUSED", "GIVEN_UP" -> true;
+                    case "DELAYED" -> tries == DELAYED_AFTER_TRIES;
+                    case "SENT" -> tries > DELAYED_AFTER_TRIES;
+                    default -> false;
+                };
+        return reported ? Optional.of(outcome.name()) : Optional.empty();
+    }
+
+    /** Two instances may send the same report. user-service takes them twice and in any order. */
+    @Scheduled(every = "5s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void send() {
+        try {
+            primary
+                    .call(connection ->
+                            Sql.of(WAITING)
+                                    .list(
+                                            connection,
+                                            row ->
+                                                    new Report(
+                                                            row.getString(1), Columns.id(row, 2))))
+                    .stream()
+                    .collect(
+                            Collectors.groupingBy(
+                                    Report::state,
+                                    Collectors.mapping(Report::linkId, Collectors.toList())))
+                    .forEach(this::deliver);
+        } catch (RuntimeException e) {
+            LOG.warnf("Failed to report undelivered invitations; will retry: %s", e);
+        }
+    }
+
+    private void deliver(String state, List<UUID> linkIds) {
+        users.reportInvitationMails(new MailReportRequest(state, linkIds));
+        primary.call(connection ->
+                Sql.of(REMOVE)
+                        .with(state)
+                        .add(Sql.marks(linkIds.size()), linkIds.toArray())
+                        .update(connection));
+    }
+}

@@ -1,0 +1,112 @@
+package com.rechain.dao.notification.turnout;
+
+import com.rechain.dao.notification.announcement.Reminders;
+import com.rechain.dao.notification.client.Contact;
+import com.rechain.dao.notification.client.VotingServiceApi;
+import com.rechain.dao.notification.client.VotingServiceApi.TurnoutResponse;
+import com.rechain.dao.notification.client.VotingServiceApi.VoterPage;
+import com.rechain.dao.notification.client.people.Contacts;
+import com.rechain.dao.notification.directory.KnownProposal;
+import com.rechain.dao.notification.directory.Proposals;
+import com.rechain.dao.notification.history.ProposalHistory;
+import com.rechain.dao.notification.turnout.MissingVoterPage.MissingVoter;
+import com.rechain.dao.platform.paging.Cursor;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.WebApplicationException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the turnout of a vote from voting-service, and the names of people from user-service. */
+@ApplicationScoped
+class TurnoutReads {
+    private final VotingServiceApi votes;
+    private final Contacts contacts;
+    private final Proposals proposals;
+    private final ProposalHistory history;
+    private final Clock clock;
+
+    TurnoutReads(
+            @RestClient VotingServiceApi votes,
+            Contacts contacts,
+            Proposals proposals,
+            ProposalHistory history,
+            Clock clock) {
+        this.votes = votes;
+        this.contacts = contacts;
+        this.proposals = proposals;
+        this.history = history;
+        this.clock = clock;
+    }
+
+    /** The proposal if it is published, also if its event has not arrived yet. */
+    Optional<KnownProposal> proposal(UUID id) {
+        history.learn(id);
+        return proposals.find(id);
+    }
+
+    /** The turnout; empty until voting begins. */
+    Optional<TurnoutView> turnout(KnownProposal proposal) {
+        return onceBegun(() -> votes.turnout(proposal.id()))
+                .map(turnout -> view(proposal, turnout));
+    }
+
+    /** A page of those who have not voted, sorted by id; empty until voting begins. */
+    Optional<MissingVoterPage> missing(UUID proposalId, int limit, @Nullable String cursor) {
+        UUID after = Cursor.after(cursor);
+        return onceBegun(() -> votes.missingVoters(proposalId, after, limit)).map(this::named);
+    }
+
+    private TurnoutView view(KnownProposal proposal, TurnoutResponse turnout) {
+        Instant now = clock.instant();
+        Optional<Instant> last = proposals.remindedAt(proposal.id());
+        Instant next = last.map(at -> at.plus(Reminders.PAUSE)).filter(now::isBefore).orElse(now);
+        return new TurnoutView(
+                turnout.voters(),
+                turnout.ballots(),
+                turnout.totalWeight(),
+                turnout.castWeight(),
+                last.orElse(null),
+                proposal.isOpenAt(next) ? next : null);
+    }
+
+    private MissingVoterPage named(VoterPage page) {
+        Map<UUID, Contact> people = contacts.of(page.voters());
+        UUID next = page.next();
+        return new MissingVoterPage(
+                page.voters().stream().map(id -> voter(id, people.get(id))).toList(),
+                next == null ? null : Cursor.encode(next));
+    }
+
+    private static MissingVoter voter(UUID id, @Nullable Contact person) {
+        return person == null
+                ? new MissingVoter(id, null, false)
+                : new MissingVoter(id, person.displayName(), person.address() != null);
+    }
+
+    /**
+     * voting-service answers 404 until it knows the vote, and 409 until the electorate is frozen.
+     */
+    private static <T> Optional<T> onceBegun(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (WebApplicationException e) {
+            int status = e.getResponse().getStatus();
+            if (status == 404 || status == 409) {
+                return Optional.empty();
+            }
+            throw new ProblemException(
+                    PlatformProblem.UNAVAILABLE
+                            .with("The turnout cannot be read at the moment. Try again soon.")
+                            .retryAfter(Duration.ofSeconds(1)));
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package com.rechain.dao.notification.mail;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.notification.preference.NotificationKind;
+import com.rechain.dao.notification.support.Events;
+import com.rechain.dao.notification.support.FakePlatform;
+import com.rechain.dao.notification.support.FakePlatformResource;
+import com.rechain.dao.notification.support.Inbox;
+import com.rechain.dao.notification.support.SentMails;
+import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.test.backing.BackingServicesResource;
+import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeSpace;
+import com.rechain.dao.test.fake.FakeUserService;
+import io.quarkus.mailer.Mail;
+import io.quarkus.mailer.MockMailbox;
+import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The mails about a vote: personal links, the confirmation of a ballot, the result, summaries. */
+@QuarkusTest
+@WithTestResource(
+        value = BackingServicesResource.class,
+        initArgs = @ResourceArg(name = "schema", value = "notifications"))
+@WithTestResource(FakePlatformResource.class)
+@SkippedInContainers
+class VoteMailIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String PERSONAL = "so do not forward this mail";
+    private static final String ELECTION =
+            """
+            {"decidedBy":"SEATS","result":{"system":"stv","outcome":"SUCCEEDED","winners":[3,1],"tied":[],
+            "eligible":{"voters":"40","weight":"1234567890000000000000000"},"cast":{"ballots":"31","weight":"1730"},
+            "scores":[{"choice":1,"label":"Friederike <b>","score":"577.333333"},{"choice":2,"label":"Omar","score":"0"},
+            {"choice":3,"label":"ليلى حداد","score":"900"}]}}\
+            """;
+
+    BackingServices backing;
+    FakePlatform platform;
+    FakeUserService users;
+    @Inject MockMailbox mailbox;
+    @Inject Primary primary;
+
+    private final UUID id = UUID.randomUUID();
+    private final UUID author = UUID.randomUUID();
+    private FakeSpace space;
+    private UUID ada;
+    private Events events;
+    private SentMails sent;
+
+    @BeforeEach
+    void aSpaceInBerlin() {
+        events = new Events(backing);
+        sent = new SentMails(mailbox);
+        space = users.aSpace();
+        ada = space.aMember(1);
+        events.spaceCreated(space.id(), author, "Harbour");
+        events.endsVotesIn(space.id(), 1, "Europe/Berlin");
+        // The next event of the space shows that these have been applied.
+        events.joined(space.id(), author);
+        new Inbox(author).awaitOne("JOINED");
+    }
+
+    @Test
+    void thoseWhoGetAPersonalLinkAreWarnedAndOthersGetThePlainOne() {
+        UUID ben = space.aMember(1);
+        String adas = platform.reach(ada, "en", "Ada");
+        String bens = platform.reach(ben, "en", "Ben");
+        platform.withoutTimeZone(ben);
+        platform.facts().ballotLinks(id, 200);
+        platform.facts().withoutBallotLink(ben);
+
+        open(id, "A new roof", List.of(ada, ben));
+
+        Mail personal = SentMails.saved("vote-en", sent.await(adas, "Vote now: A new roof"));
+        assertThat(personal.getText())
+                .contains("Vote now:\n" + personalLink(id) + "\n", PERSONAL, "(Vienna time)")
+                .doesNotContain("/p/");
+        assertThat(personal.getFrom()).isEqualTo("\"Harbour via Our coop\" <votes@dao.example>");
+        assertThat(sent.await(bens, "Vote now").getText())
+                .contains("/p/" + id + "#vote\n", "(Berlin time)")
+                .doesNotContain(PERSONAL);
+        assertThat(platform.facts().ballotLinkCalls(id)).containsExactly(2);
+
+        events.concluded(id, space.id(), "DEFEATED");
+
+        assertThat(sent.await(adas, "Rejected").getText()).doesNotContain("/vote#");
+    }
+
+    @Test
+    void theMailWaitsWhileItsLinkCannotBeMade() {
+        String address = platform.reach(ada, "en", "Ada");
+        platform.facts().ballotLinks(id, 503);
+
+        open(id, "A new roof", List.of(ada));
+        await().atMost(LIMIT).until(() -> platform.facts().ballotLinkCalls(id).size() >= 2);
+        assertThat(mailbox.getMailsSentTo(address)).isEmpty();
+        platform.facts().ballotLinks(id, 200);
+
+        assertThat(sent.await(address, "Vote now").getText()).contains(personalLink(id));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, Result of, '577.33'", "de, Ergebnis von, '577,33'", "ar, نتيجة, '577.33'"})
+    void theResultNamesTheWinnersAndTheNumbers(String locale, String subject, String score) {
+        String address = platform.reach(ada, locale, "Ada");
+        platform.facts().voting(id, "result", ELECTION);
+        open(id, "The board of 2027", List.of());
+
+        events.concluded(id, space.id(), "SUCCEEDED");
+
+        Mail mail = SentMails.saved("result-" + locale, sent.await(address, subject));
+        assertThat(mail.getSubject()).contains("ليلى حداد", "Friederike <b>");
+        assertThat(mail.getText()).contains("- Friederike <b>: " + score + "\n");
+        assertThat(mail.getHtml()).contains("Friederike &lt;b&gt;", score).doesNotContain("<b>");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "en, Your ballot was cast, Berlin time",
+        "de, Ihre Stimme, 11:12 (Ortszeit Berlin)",
+        "ar, تم الإدلاء, برلين"
+    })
+    void aBallotThatWasCastByLinkIsConfirmedWhateverTheVoterHasChosen(
+            String locale, String subject, String time) {
+        String address = platform.reach(ada, locale, "Ada");
+        platform.withoutTimeZone(ada);
+        chooses("NEVER", NotificationKind.values());
+        open(id, "A new roof", List.of(ada));
+
+        events.votedByLink(id, space.id(), ada, Instant.parse("2026-12-24T10:12:00Z"));
+
+        Mail mail = SentMails.saved("ballot-" + locale, sent.await(address, subject));
+        assertThat(mail.getText())
+                .contains("A new roof", "Harbour", time, "https://dao.example/p/" + id + "#vote\n");
+        assertThat(mail.getHeaders()).doesNotContainKey("List-Unsubscribe");
+        assertThat(mailbox.getMailsSentTo(address)).hasSize(1);
+    }
+
+    @Test
+    void theSubjectOfASummarySaysWhatIsInIt() {
+        String address = platform.reach(ada, "en", "Ada");
+        UUID roof = UUID.randomUUID();
+        platform.facts().voting(id, "result", ELECTION);
+        platform.facts().ballotLinks(roof, 200);
+        chooses("DAILY", NotificationKind.values());
+        events.delegated(space.id(), author, List.of(ada));
+        open(id, "The new board", List.of());
+        events.concluded(id, space.id(), "SUCCEEDED");
+        new Inbox(ada).awaitOne("RESULT");
+        open(roof, "A new roof", List.of(ada));
+        new Inbox(ada).awaitOne("VOTE_OPENED");
+        new Inbox(ada).awaitOne("DELEGATION");
+
+        primary.call(c ->
+                Sql.of("UPDATE summary SET due_at = ?, planned = TRUE WHERE account_id = ?")
+                        .with(Instant.EPOCH, ada)
+                        .update(c));
+
+        Mail mail = SentMails.saved("summary-en", sent.await(address, "Vote now"));
+        assertThat(mail.getSubject())
+                .startsWith("Vote now: A new roof · Result of “The new board”: ")
+                .endsWith(" · and 1 more");
+        assertThat(mail.getText())
+                .contains("Vote now: " + personalLink(roof), "Elected: ", "has delegated")
+                .containsOnlyOnce(PERSONAL);
+    }
+
+    private void open(UUID proposalId, String title, List<UUID> voters) {
+        platform.missingVoters(proposalId, voters);
+        events.published(proposalId, space.id(), author, title, Events.inHours(12));
+        events.started(proposalId, space.id(), Events.now());
+    }
+
+    private String personalLink(UUID proposalId) {
+        return "https://dao.example/vote#" + proposalId + "-" + ada;
+    }
+
+    private void chooses(String mail, NotificationKind... kinds) {
+        List<Map<String, String>> items =
+                Arrays.stream(kinds)
+                        .map(kind -> Map.of("kind", kind.name(), "app", "AT_ONCE", "mail", mail))
+                        .toList();
+        new Inbox(ada)
+                .request()
+                .header("If-Match", "*")
+                .body(Map.of("items", items))
+                .put(Inbox.PATH + "/preferences")
+                .then()
+                .statusCode(200);
+    }
+}
