@@ -97,10 +97,10 @@ describe("members", () => {
 describe("invitations", () => {
   it("take an Excel file, show its mistakes by line, and go out once they are mended", async () => {
     const page = await open(`${SETTINGS}/invitations`, { as: "ada" });
-    const rows = [["Name", "E-Mail"], [], ["Rosa", "rosa@example.org"], ["Liam", "liam(at)example.org"]];
+    const rows = [["Boat", "E-Mail"], [], ["Rosa", "rosa@example.org"], ["Liam", "liam(at)example.org"]];
     const buffer = workbook(rows);
     await page.setInputFiles('input[type="file"]', { name: "people.xlsx", mimeType: "application/zip", buffer });
-    await page.getByText("We do not read these columns: Name").waitFor();
+    await page.getByText("We do not read these columns: Boat").waitFor();
 
     await button(page, "Invite 2 people").click();
     await page.getByText("Liam,liam(at)example.org", { exact: true }).last().waitFor();

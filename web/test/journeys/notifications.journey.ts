@@ -20,6 +20,25 @@ describe("notifications", () => {
     await expectAccessible(page);
   });
 
+  it.each([
+    ["has passed its end", { endsAt: "2020-01-01T00:00:00Z" }],
+    ["was canceled", { voteOver: true }],
+  ])("do not ask to vote if the vote %s", async (_, change) => {
+    const page = await open("/", { as: "ada" });
+    await page.route("**/api/v1/notifications*", async (route) => {
+      const json = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...json, items: json.items.map((one) => ({ ...one, ...change })) } });
+    });
+
+    await page.goto("/notifications");
+
+    await page
+      .getByRole("link", { name: /^Voting has ended: / })
+      .first()
+      .waitFor();
+    expect(await page.getByText(/Vote now|You have not voted yet|Closes /).count()).toBe(0);
+  });
+
   it.each(["de", "ar"])("fit on the smallest phone in %s", async (locale) => {
     const page = await open("/notifications", { as: "ada", locale, viewport: { width: 320, height: 640 } });
     await page.locator(".news").first().waitFor();

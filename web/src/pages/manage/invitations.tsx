@@ -1,11 +1,12 @@
 import "../../common";
 import { useState } from "preact/hooks";
 import { api } from "../../api/client";
-import { useList } from "../../api/use";
+import { useGet, useList } from "../../api/use";
 import { Press } from "../../parts/form/press";
 import { Empty } from "../../parts/list/empty";
 import { Filter } from "../../parts/list/filter";
 import { List } from "../../parts/list/list";
+import { Notice } from "../../parts/page/notice";
 import { Section } from "../../parts/page/page";
 import { toast } from "../../parts/window/toast";
 import type { PageProps } from "../../shell/router";
@@ -17,7 +18,7 @@ import { Invite } from "./invitations/invite";
 import { OpenLink } from "./invitations/open-link";
 
 const text = words<typeof import("../../words/manage-invitations.en.json")>("manage-invitations");
-const STATES = ["PENDING", "ACCEPTED", "DECLINED", "EXPIRED", "REVOKED"] as const;
+const STATES = ["PENDING", "UNDELIVERED", "ACCEPTED", "DECLINED", "EXPIRED", "REVOKED"] as const;
 type State = (typeof STATES)[number];
 
 /** Invites people, by name or by a link for all, and shows who was invited. */
@@ -32,16 +33,23 @@ export default function Invitations({ params: { slug = "" } }: PageProps) {
 function Office({ here }: { here: Here }) {
   const [state, setState] = useState<State>("PENDING");
   const path = { idOrSlug: here.space.slug };
-  const sent = useList("/api/v1/spaces/{idOrSlug}/invitations", { path, query: { state } });
+  const query = state === "UNDELIVERED" ? { undelivered: true } : { state };
+  const sent = useList("/api/v1/spaces/{idOrSlug}/invitations", { path, query });
+  const counted = useGet("/api/v1/spaces/{idOrSlug}/invitations", { path, query: { undelivered: true, limit: 1 } });
+  const undelivered = counted.data?.counts.undelivered ?? 0;
+  const again = () => {
+    sent.again();
+    counted.again();
+  };
   const remind = async () => {
     const { data } = await api.post("/api/v1/spaces/{idOrSlug}/invitations/resend", { path });
     toast(text("reminded", { count: data.sent }));
-    sent.again();
+    again();
   };
   return (
     <>
       <Section title={text("invite")}>
-        <Invite here={here} onSent={sent.again} />
+        <Invite here={here} onSent={again} />
       </Section>
       <Section title={text("link")}>
         <div class="stack">
@@ -63,6 +71,18 @@ function Office({ here }: { here: Here }) {
           </Filter>
         }
       >
+        {state === "PENDING" && undelivered > 0 && (
+          <div class="before-list">
+            <Notice tone="danger">
+              <p>{text("undelivered", { number: undelivered })}</p>
+              <p>
+                <button type="button" class="button small" onClick={() => setState("UNDELIVERED")}>
+                  {text("undelivered.show")}
+                </button>
+              </p>
+            </Notice>
+          </div>
+        )}
         {state === "PENDING" && sent.data?.some(({ kind }) => kind !== "LINK") && (
           <p class="before-list">
             <Press kind="small" onPress={remind}>
@@ -72,7 +92,7 @@ function Office({ here }: { here: Here }) {
         )}
         <List
           of={sent}
-          keyOf={({ id }) => id}
+          keyOf={({ id, sentAt, mailProblem }) => `${id} ${sentAt} ${mailProblem}`}
           empty={
             <Empty icon="people" title={text("none")}>
               <p class="quiet">{text(state === "PENDING" ? "none.hint" : "none.other")}</p>

@@ -1,6 +1,6 @@
 import type { Schemas } from "../../api/types";
 import { Icon, type IconName } from "../../parts/picture/icon";
-import { RelativeTime } from "../../parts/text/time";
+import { RelativeTime, useNow } from "../../parts/text/time";
 import { Name } from "../../people/who";
 import { words } from "../../words/words";
 import { placeOf } from "./place";
@@ -26,14 +26,16 @@ const ICONS: Record<Notification["kind"], IconName> = {
 /** One thing that happened, as a sentence that leads to it. */
 export function News({ of, onOpen }: { of: Notification; onOpen(): void }) {
   const { kind, spaceName, endsAt, reason, shownAt, readAt } = of;
-  const isOpen = (kind === "VOTE_OPENED" || kind === "VOTE_ENDS_SOON") && endsAt !== null;
+  const asksToVote = (kind === "VOTE_OPENED" || kind === "VOTE_ENDS_SOON") && endsAt !== null;
+  const now = useNow(endsAt ?? shownAt);
+  const isOpen = asksToVote && !of.voteOver && now < new Date(endsAt);
   return (
     <div class={readAt === null ? "card news unread" : "card news"}>
       <Icon name={ICONS[kind]} />
       <div>
         <h3>
           <a href={placeOf(of)} onClick={onOpen}>
-            <Sentence of={of} />
+            <Sentence of={of} isOver={asksToVote && !isOpen} />
           </a>
         </h3>
         {reason && (
@@ -52,10 +54,11 @@ export function News({ of, onOpen }: { of: Notification; onOpen(): void }) {
   );
 }
 
-function Sentence({ of: { kind, variant, actorId, spaceName, proposalTitle } }: { of: Notification }) {
+function Sentence({ of, isOver }: { of: Notification; isOver: boolean }) {
+  const { kind, variant, actorId, spaceName, proposalTitle } = of;
   return (
     <>
-      {text.with(keyOf(kind, variant), {
+      {text.with(isOver ? "over" : keyOf(kind, variant), {
         actor: actorId === null ? text("someone") : <Name id={actorId} />,
         space: <bdi>{spaceName ?? text("a-space")}</bdi>,
         proposal: <bdi>{proposalTitle ?? text("a-proposal")}</bdi>,

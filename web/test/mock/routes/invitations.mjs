@@ -50,16 +50,29 @@ export default (data) => {
       const { id } = runSpaceOf(data, asked);
       const state = asked.query.get("state");
       const all = data.invitations.filter((one) => one.spaceId === id);
-      const found = all.filter((one) => state === null || one.state === state);
+      const undelivered = all.filter((one) => one.mailProblem && isOpen(one));
+      const found = asked.query.has("undelivered")
+        ? undelivered
+        : all.filter((one) => state === null || one.state === state);
       const counts = STATES.map((name) => [name.toLowerCase(), all.filter((one) => one.state === name).length]);
-      return { ...pageOf(found.map(sent), asked.query), counts: Object.fromEntries(counts) };
+      return {
+        ...pageOf(found.map(sent), asked.query),
+        counts: { ...Object.fromEntries(counts), undelivered: undelivered.length },
+      };
     },
     [`POST ${SPACE}/invitations`]: (asked) => created(send(runSpaceOf(data, asked), asked.me.id, asked.body)),
     [`DELETE ${SPACE}/invitations/{invitationId}`]: (asked) => {
       Object.assign(ofSpace(asked), { state: "REVOKED" });
     },
     [`POST ${SPACE}/invitations/{invitationId}/resend`]: (asked) =>
-      sent(Object.assign(ofSpace(asked), { state: "PENDING", sentAt: data.at(0), expiresAt: data.at(720) })),
+      sent(
+        Object.assign(ofSpace(asked), {
+          mailProblem: undefined,
+          state: "PENDING",
+          sentAt: data.at(0),
+          expiresAt: data.at(720),
+        }),
+      ),
     [`POST ${SPACE}/invitations/resend`]: (asked) => {
       const { id } = runSpaceOf(data, asked);
       const all = data.invitations.filter((one) => one.spaceId === id && isOpen(one) && one.kind !== "LINK");

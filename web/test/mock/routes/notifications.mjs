@@ -17,7 +17,7 @@ const NEWS = [
 
 export default (data) => {
   const news = NEWS.map(([kind, variant, actor, proposal, hoursAgo, reason = null], i) => {
-    const { id = null, title = null, spaceId, endsAt = null } = data.proposals[proposal] ?? {};
+    const { id = null, title = null, spaceId, endsAt = null, state } = data.proposals[proposal] ?? {};
     const space = data.spaces.find((one) => one.id === spaceId) ?? data.spaces[2];
     return {
       id: idOf(`news-${i}`),
@@ -33,6 +33,7 @@ export default (data) => {
       reason,
       shownAt: data.at(-hoursAgo),
       readAt: i < 3 ? null : data.at(-hoursAgo + 0.2),
+      voteOver: id !== null && state !== "ACTIVE",
     };
   });
   const preferences = { items: [], summaryHour: 7 };

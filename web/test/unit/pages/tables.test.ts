@@ -8,7 +8,7 @@ const ROLES = new Map<string, Role>([
   ["author", "AUTHOR"],
   ["autor", "AUTHOR"],
 ]);
-const NOTHING = { role: "MEMBER", weight: "", message: "" };
+const NOTHING = { language: "", role: "MEMBER", weight: "", message: "" };
 const namesIn = (list: string) => readGuests(list, ROLES).guests.map(({ name }) => name);
 
 it("reads tables with each separator, and counts lines as people see them", () => {
@@ -59,6 +59,20 @@ it("reads a table with names for its columns in the reader's language", () => {
   expect(others).toEqual(["Telefon"]);
 });
 
+it("sends the name and the language of each person, or else the language of the form", () => {
+  const linesOf = (list: string) =>
+    tableOf(readGuests(list, ROLES).guests, { ...NOTHING, language: "de" })
+      .text.trim()
+      .split("\n")
+      .slice(1);
+
+  expect(linesOf('"Lopez, Ana" <ana@example.org>\nben@example.org')).toEqual([
+    'ana@example.org,MEMBER,,,"Lopez, Ana",de',
+    "ben@example.org,MEMBER,,,,de",
+  ]);
+  expect(linesOf("Nombre;Correo;Idioma\nAna;ana@example.org;es")).toEqual(["ana@example.org,MEMBER,,,Ana,es"]);
+});
+
 it("does not mix addresses and handles, which the API reads as different tables", () => {
   expect(readGuests("ada@example.org\ngrace", ROLES).mistakes).toEqual([{ line: 2, rule: "mixed" }]);
 });
@@ -69,7 +83,7 @@ it("leads from the lines that were sent back to those of the person", () => {
   const { text, lineOf } = tableOf(guests, { ...NOTHING, message: "Come!\nWe have cake." });
 
   expect(text).toBe(
-    'email,role,weight,message\nada@example.org,MEMBER,,"Come!\nWe have cake."\ngrace@example,MEMBER,,"Come!\nWe have cake."\n',
+    'email,role,weight,message,name,language\nada@example.org,MEMBER,,"Come!\nWe have cake.",,\ngrace@example,MEMBER,,"Come!\nWe have cake.",,\n',
   );
   expect(lineOf(4)).toBe(5);
 });

@@ -5,6 +5,7 @@ import type { Schemas } from "../../../api/types";
 import { Press } from "../../../parts/form/press";
 import { Done } from "../../../parts/list/done";
 import { Entry } from "../../../parts/list/entry";
+import { Notice } from "../../../parts/page/notice";
 import { Badge } from "../../../parts/text/badge";
 import { CopyButton } from "../../../parts/text/copy";
 import { RelativeTime } from "../../../parts/text/time";
@@ -26,7 +27,7 @@ interface Props {
 export function InvitationCard({ invitation: loaded, slug }: Props) {
   const [invitation, setInvitation] = useState(loaded);
   const [isRevoked, setRevoked] = useState(false);
-  const { id, kind, role, weight, state, token, message } = invitation;
+  const { id, kind, role, weight, state, token, message, mailProblem } = invitation;
   const name = nameOf(invitation);
   const path = { idOrSlug: slug, invitationId: id };
   const resend = async () => {
@@ -42,8 +43,10 @@ export function InvitationCard({ invitation: loaded, slug }: Props) {
     }
   };
   const again = async () => {
-    const { userId, email } = invitation;
-    const whom = userId ? { userId } : { ...(email && { email }) };
+    const { userId, email, name: given, locale } = invitation;
+    const whom = userId
+      ? { userId }
+      : { ...(email && { email }), ...(given && { name: given }), ...(locale && { locale }) };
     const body = { ...USUAL_OFFER, ...whom, role, message, ...(weight && { weight }) };
     const made = await api.post("/api/v1/spaces/{idOrSlug}/invitations", { path: { idOrSlug: slug }, body });
     setInvitation(made.data);
@@ -76,7 +79,13 @@ export function InvitationCard({ invitation: loaded, slug }: Props) {
       }
     >
       <h3 dir="auto">{name}</h3>
+      {mailProblem && (
+        <Notice tone={mailProblem === "DELAYED" || mailProblem === "NO_ADDRESS" ? "info" : "danger"}>
+          {text(`mail.${mailProblem}`)}
+        </Notice>
+      )}
       <div class="facts">
+        {invitation.name && <bdi>{invitation.name}</bdi>}
         <Badge tone={role === "MEMBER" ? "quiet" : "info"}>{roles(role)}</Badge>
         {weight && <span>{text("weight.of", { weight: BigInt(weight) })}</span>}
         {kind === "LINK" && <span>{text("uses", { count: invitation.uses })}</span>}

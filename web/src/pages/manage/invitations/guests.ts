@@ -9,6 +9,9 @@ interface Guest {
   line: number;
   by: Naming;
   name: string;
+  /** What the person is called, if the list says it. */
+  displayName: string;
+  language: string;
   role: string;
   weight: string;
   message: string;
@@ -16,6 +19,7 @@ interface Guest {
 
 /** What all have in common whose lines say nothing else. */
 export interface Offer {
+  language: string;
   role: string;
   weight: string;
   message: string;
@@ -29,6 +33,7 @@ export interface Guests {
 }
 
 const ADDRESS = /[^\s<>()",;:|]+@[^\s<>()",;:|]+/;
+const NAME_BEFORE_ADDRESS = /^([^<@]*)</;
 
 /** The people in a list: addresses or handles as people write them down, or a table whose first row names the columns. */
 export function readGuests(text: string, rolesByName: ReadonlyMap<string, Role>): Guests {
@@ -55,27 +60,33 @@ function inTable(row: Row, { places }: Columns, roles: ReadonlyMap<string, Role>
   if (role !== "" && known === undefined) {
     mistakes.push({ line: row.line, rule: "unknown-role" });
   }
-  return { line: row.line, by, name: cell(by), role: known ?? "", weight: cell("weight"), message: cell("message") };
+  const person = { name: cell(by), displayName: cell("name"), language: cell("language") };
+  return { line: row.line, by, ...person, role: known ?? "", weight: cell("weight"), message: cell("message") };
 }
 
 /** "Ada Okafor <ada@example.org>, grace@example.org", a column of names beside one of addresses, or handles. */
 function inPlainList({ line, cells }: Row): Guest[] {
-  const nothing = { line, role: "", weight: "", message: "" };
-  const addresses = cells.flatMap((cell) => ADDRESS.exec(cell)?.[0] ?? []);
+  const nothing = { line, displayName: "", language: "", role: "", weight: "", message: "" };
+  const addresses = cells.flatMap((cell) => {
+    const name = ADDRESS.exec(cell)?.[0];
+    return name === undefined ? [] : [{ name, displayName: NAME_BEFORE_ADDRESS.exec(cell)?.[1]?.trim() ?? "" }];
+  });
   return addresses.length > 0
-    ? addresses.map((name) => ({ ...nothing, by: "email", name }))
+    ? addresses.map((person) => ({ ...nothing, by: "email", ...person }))
     : cells.filter((cell) => cell !== "").map((cell) => ({ ...nothing, by: "handle", name: cell.replace(/^@/, "") }));
 }
 
 /** The table that is sent, and the line of the person's own list for each of its lines. */
 export function tableOf(guests: readonly Guest[], offer: Offer) {
   const { text, lines } = writeTable([
-    [guests[0]?.by ?? "email", "role", "weight", "message"],
-    ...guests.map(({ name, role, weight, message }) => [
+    [guests[0]?.by ?? "email", "role", "weight", "message", "name", "language"],
+    ...guests.map(({ name, role, weight, message, displayName, language }) => [
       name,
       role || offer.role,
       weight || offer.weight,
       message || offer.message,
+      displayName,
+      language || offer.language,
     ]),
   ]);
   const lineOf = (sent: number) => guests[lines.indexOf(sent) - 1]?.line ?? 1;

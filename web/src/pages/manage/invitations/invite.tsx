@@ -4,6 +4,7 @@ import type { Schemas } from "../../../api/types";
 import { useDraft } from "../../../parts/form/drafts";
 import { Field, Select, TextArea } from "../../../parts/form/field";
 import { Form, type Values } from "../../../parts/form/form";
+import { LanguageSelect } from "../../../parts/form/language-select";
 import { Done } from "../../../parts/list/done";
 import { Fold } from "../../../parts/page/fold";
 import { Notice } from "../../../parts/page/notice";
@@ -32,10 +33,10 @@ export function Invite({ here, onSent }: { here: Here; onSent(): void }) {
     setMistakes([]);
     setResult(null);
   };
-  const send = async ({ role = "MEMBER", weight = "", message = "" }: Values) => {
+  const send = async ({ role = "MEMBER", weight = "", message = "", locale = "" }: Values) => {
     setMistakes(found.mistakes);
     refuse("list", found.mistakes);
-    const table = tableOf(found.guests, { role, weight, message });
+    const table = tableOf(found.guests, { role, weight, message, language: locale });
     const path = { idOrSlug: here.space.slug };
     try {
       setResult((await api.post("/api/v1/spaces/{idOrSlug}/invitation-lists", { path, body: table.text })).data);
@@ -69,6 +70,7 @@ export function Invite({ here, onSent }: { here: Here; onSent(): void }) {
             </option>
           ))}
         </Select>
+        <LanguageSelect label={text("language")} hint={text("language.hint")} />
         <Fold title={text("more")}>
           {() => (
             <>

@@ -1,6 +1,6 @@
 import type { Row } from "./csv";
 
-export type Column = "userId" | "handle" | "email" | "role" | "weight" | "message";
+export type Column = "userId" | "handle" | "email" | "role" | "weight" | "message" | "name" | "language";
 
 /** What people write above their columns, in all languages of the app. Compared without case, spaces and signs. */
 const NAMES: Record<Column, readonly string[]> = {
@@ -46,6 +46,8 @@ const NAMES: Record<Column, readonly string[]> = {
     "الوزن",
   ],
   message: ["message", "nachricht", "mensaje", "رسالة"],
+  name: ["name", "fullname", "nombre", "nom", "الاسم"],
+  language: ["language", "locale", "sprache", "idioma", "langue", "اللغة"],
 };
 
 const plain = (name: string) => name.toLowerCase().replace(/[\s_\-'’./]/g, "");

@@ -1,0 +1,85 @@
+import "../common";
+import { OwnPage } from "../account/own-page";
+import { Problem } from "../api/problem";
+import type { Schemas } from "../api/types";
+import { useGet, useList } from "../api/use";
+import { Empty } from "../parts/list/empty";
+import { Entry } from "../parts/list/entry";
+import { List } from "../parts/list/list";
+import { Show } from "../parts/loading/loaded";
+import { Skeleton } from "../parts/loading/skeleton";
+import { Notice } from "../parts/page/notice";
+import { Page, Section } from "../parts/page/page";
+import { Person } from "../parts/picture/person";
+import { Progress } from "../parts/picture/progress";
+import type { PageProps } from "../shell/router";
+import { words } from "../words/words";
+import { Reminder } from "./turnout/reminder";
+
+const text = words<typeof import("../words/turnout.en.json")>("turnout");
+
+/** For admins: how many have voted on a proposal, who has not, and the button that reminds them. */
+export default function TurnoutPage({ params: { id = "" } }: PageProps) {
+  return <OwnPage title={text("title")}>{() => <Turnout id={id} />}</OwnPage>;
+}
+
+function Turnout({ id }: { id: string }) {
+  const proposal = useGet("/api/v1/proposals/{id}", { path: { id } }).data;
+  const turnout = useGet("/api/v1/proposals/{id}/turnout", { path: { id } });
+  const back = (
+    <a href={`/p/${id}`} dir="auto">
+      {proposal?.title}
+    </a>
+  );
+  return (
+    <Page title={text("title")} lead={text("lead")} above={proposal ? back : "\u00a0"} narrow>
+      {turnout.problem instanceof Problem && turnout.problem.code === "state-conflict" ? (
+        <Notice icon="clock">{text("not-begun")}</Notice>
+      ) : (
+        <Show of={turnout} waiting={<Skeleton />}>
+          {(data) => (
+            <>
+              <Section title={text("turnout")}>
+                <div class="stack">
+                  <Numbers of={data} />
+                  <Reminder id={id} turnout={data} onChange={turnout.again} />
+                </div>
+              </Section>
+              <MissingVoters id={id} />
+            </>
+          )}
+        </Show>
+      )}
+    </Page>
+  );
+}
+
+function Numbers({ of: { voters, ballots, totalWeight, castWeight } }: { of: Schemas["AdminTurnout"] }) {
+  const isWeighted = totalWeight !== String(voters) || castWeight !== String(ballots);
+  return (
+    <>
+      <p>
+        <strong>{text("people", { ballots, voters })}</strong>
+      </p>
+      <Progress label={text("turnout")} part={BigInt(ballots)} whole={BigInt(voters)} />
+      {isWeighted && <p>{text("weight", { cast: BigInt(castWeight), all: BigInt(totalWeight) })}</p>}
+    </>
+  );
+}
+
+function MissingVoters({ id }: { id: string }) {
+  const voters = useList("/api/v1/proposals/{id}/turnout/missing-voters", { path: { id }, query: { limit: 100 } });
+  return (
+    <Section title={text("missing")}>
+      <p class="quiet small before-list">{text("missing.hint")}</p>
+      <List of={voters} keyOf={({ voterId }) => voterId} lines={1} empty={<Empty icon="check" title={text("none")} />}>
+        {({ voterId, displayName, hasAddress }) => (
+          <Entry>
+            <Person id={voterId} name={displayName ?? text("no-account")} />
+            {displayName !== null && !hasAddress && <p class="quiet small">{text("no-address")}</p>}
+          </Entry>
+        )}
+      </List>
+    </Section>
+  );
+}

@@ -1,0 +1,52 @@
+// What admins see of a vote: how many have voted, and who has not. They can remind the others.
+import { ballotsOf } from "../ballots.mjs";
+import { find, runSpaceOf } from "../community.mjs";
+import { accepted, pageOf, Refusal } from "../server.mjs";
+
+const TURNOUT = "/api/v1/proposals/{id}/turnout";
+
+export default (data) => {
+  const reminded = new Set();
+  const voteOf = (asked) => {
+    const proposal = find(data.proposals, ({ id, state }) => id === asked.params.id && state !== "DRAFT");
+    runSpaceOf(data, { ...asked, params: { idOrSlug: proposal.spaceId } });
+    if (["SIGNING", "PENDING"].includes(proposal.state)) {
+      throw new Refusal(409, "state-conflict");
+    }
+    return proposal;
+  };
+  const missing = (proposal) => {
+    const voted = new Set(ballotsOf(proposal, data.people).map(({ voterId }) => voterId));
+    return data.people.filter(({ id }) => !voted.has(id) && !data.ballots.get(id)?.has(proposal.id));
+  };
+  const weightOf = (people) => people.reduce((sum, { weight }) => sum + BigInt(weight), 0n);
+  return {
+    [`GET ${TURNOUT}`]: (asked) => {
+      const proposal = voteOf(asked);
+      const isReminded = reminded.has(proposal.id);
+      return {
+        voters: data.people.length,
+        ballots: data.people.length - missing(proposal).length,
+        totalWeight: String(weightOf(data.people)),
+        castWeight: String(weightOf(data.people) - weightOf(missing(proposal))),
+        remindedAt: isReminded ? data.at(0) : null,
+        remindableAt: proposal.state === "ACTIVE" ? data.at(isReminded ? 4 : 0) : null,
+      };
+    },
+    [`GET ${TURNOUT}/missing-voters`]: (asked) => {
+      const view = ({ id, displayName }, i) => ({ voterId: id, displayName, hasAddress: i !== 1 });
+      return pageOf(missing(voteOf(asked)).map(view), asked.query);
+    },
+    [`POST ${TURNOUT}/reminders`]: (asked) => {
+      const { id, state } = voteOf(asked);
+      if (state !== "ACTIVE") {
+        throw new Refusal(409, "state-conflict");
+      }
+      if (reminded.has(id)) {
+        throw new Refusal(429, "too-many-requests");
+      }
+      reminded.add(id);
+      return accepted();
+    },
+  };
+};
