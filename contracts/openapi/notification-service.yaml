@@ -2,6 +2,51 @@
 openapi: 3.1.0
 components:
   schemas:
+    AdminTurnout:
+      type: object
+      required:
+      - voters
+      - ballots
+      - totalWeight
+      - castWeight
+      - remindedAt
+      - remindableAt
+      properties:
+        voters:
+          type: integer
+          format: int64
+          description: How many people can vote.
+        ballots:
+          type: integer
+          format: int64
+          description: How many of them have.
+        totalWeight:
+          type: string
+          examples:
+          - "1731"
+          description: The weight of all who can vote.
+        castWeight:
+          type: string
+          examples:
+          - "1250"
+          description: "The weight of all ballots, with delegated weight."
+        remindedAt:
+          type:
+          - string
+          - "null"
+          description: "When the last reminder was sent, by the clock or by an admin."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        remindableAt:
+          type:
+          - string
+          - "null"
+          description: From when on an admin can send a reminder; null if not while
+            the vote is open.
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
     DeliveryState:
       type: string
       enum:
@@ -13,6 +58,37 @@ components:
       format: date-time
       examples:
       - 2022-03-10T16:15:50Z
+    MissingVoter:
+      type: object
+      required:
+      - voterId
+      - displayName
+      - hasAddress
+      properties:
+        voterId:
+          $ref: "#/components/schemas/UUID"
+        displayName:
+          type:
+          - string
+          - "null"
+          description: Null if the id is not that of an active account.
+        hasAddress:
+          type: boolean
+          description: Whether the person has a confirmed address for reminders.
+    MissingVoterPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/MissingVoter"
+        nextCursor:
+          type:
+          - string
+          - "null"
     Notification:
       type: object
       required:
@@ -29,6 +105,7 @@ components:
       - reason
       - shownAt
       - readAt
+      - voteOver
       properties:
         id:
           $ref: "#/components/schemas/UUID"
@@ -94,6 +171,10 @@ components:
           anyOf:
           - $ref: "#/components/schemas/Instant"
           - type: "null"
+        voteOver:
+          type: boolean
+          description: "Whether the vote has a result, or was canceled. That can be\
+            \ before endsAt."
     NotificationKind:
       type: string
       enum:
@@ -469,6 +550,7 @@ components:
       bearerFormat: JWT
 tags:
 - name: notifications
+- name: turnout
 - name: webhooks
 paths:
   /api/v1/notifications:
@@ -813,6 +895,386 @@ paths:
                     status: 415
                     detail: Explains what is wrong with this request.
                     code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/turnout:
+    get:
+      summary: "How many have voted, and when the others can be reminded"
+      description: "For admins and owners. It has no choices, so it also answers while\
+        \ the rules hide the tally."
+      operationId: turnout
+      tags:
+      - turnout
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The turnout
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AdminTurnout"
+        "403":
+          description: "forbidden: only admins and owners may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such published proposal, or you may not see\
+            \ it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: voting has not begun"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "membership-unknown, unavailable"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/turnout/missing-voters:
+    get:
+      summary: Lists who can vote and has not
+      description: For admins and owners. People who have delegated their vote are
+        listed until they vote themselves.
+      operationId: listMissingVoters
+      tags:
+      - turnout
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - schema:
+          type: integer
+          default: 20
+          maximum: 100
+          minimum: 1
+        name: limit
+        in: query
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MissingVoterPage"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only admins and owners may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such published proposal, or you may not see\
+            \ it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: voting has not begun"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "membership-unknown, unavailable"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/turnout/reminders:
+    post:
+      summary: Reminds all who have not voted
+      description: "For admins and owners, at the earliest four hours after the last\
+        \ reminder. People are told as they have chosen for VOTE_ENDS_SOON."
+      operationId: remindMissingVoters
+      tags:
+      - turnout
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "202":
+          description: They will be reminded at once
+        "403":
+          description: "forbidden: only admins and owners may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such published proposal, or you may not see\
+            \ it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: voting is not open"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: the last reminder was less than four hours\
+            \ ago"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "membership-unknown, unavailable"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  value:
+                    type: urn:rechain-dao:problem:membership-unknown
+                    title: Your membership cannot be checked at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: membership-unknown
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: Not Authorized
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
         default:
           description: Any other error
@@ -1661,6 +2123,6 @@ paths:
 info:
   title: "REChain DAO: notifications"
   version: "1"
-  description: "What each person is told, how they want to be told, and the webhooks\
-    \ of spaces. A query parameter that a route does not know, and a filter without\
-    \ a value, are refused with 400."
+  description: "What each person is told, how they want to be told, who has not voted,\
+    \ and the webhooks of spaces. A query parameter that a route does not know, and\
+    \ a filter without a value, are refused with 400."

@@ -720,6 +720,21 @@ components:
           $ref: "#/components/schemas/Instant"
         answeredAt:
           $ref: "#/components/schemas/Instant"
+        name:
+          type: string
+          examples:
+          - Ada Lovelace
+          description: "The name that the inviter gave, if kind is ADDRESS"
+        locale:
+          type: string
+          examples:
+          - de
+          description: "The language that the inviter chose, if kind is ADDRESS"
+        mailProblem:
+          $ref: "#/components/schemas/MailProblem"
+          type: string
+          description: "Why its latest mail was not delivered. Missing if no problem\
+            \ is known, or if the invitation is closed"
     InvitationCounts:
       type: object
       required:
@@ -728,6 +743,7 @@ components:
       - declined
       - expired
       - revoked
+      - undelivered
       properties:
         pending:
           type: integer
@@ -744,6 +760,10 @@ components:
         revoked:
           type: integer
           format: int32
+        undelivered:
+          type: integer
+          format: int32
+          description: Those of the pending and expired ones that have a mailProblem
     InvitationKind:
       type: string
       enum:
@@ -835,6 +855,19 @@ components:
           default: 30
           maximum: 90
           minimum: 1
+        name:
+          type: string
+          examples:
+          - Ada Lovelace
+          maxLength: 100
+          description: "Only with email. The mail greets the person by it, and a new\
+            \ account gets it"
+        locale:
+          type: string
+          examples:
+          - de
+          description: "The language of the mail, as a BCP 47 tag; by default mine.\
+            \ People with an account get it in their own language"
     JoinRequest:
       type: object
       required:
@@ -1071,6 +1104,14 @@ components:
           examples:
           - seven gulls on a quiet pier
           maxLength: 128
+    MailProblem:
+      type: string
+      enum:
+      - DELAYED
+      - REFUSED
+      - GIVEN_UP
+      - TURNED_OFF
+      - NO_ADDRESS
     Member:
       type: object
       required:
@@ -8387,10 +8428,11 @@ paths:
       description: "For owners, and for admins if they may give each of the roles.\
         \ Takes up to 5,000 lines. If one line is not valid, no invitation is sent.\
         \ The first line names the columns: one of userId, handle and email, and optionally\
-        \ role, weight and message. Other columns are named in the response and otherwise\
-        \ ignored. The table can have commas, semicolons or tabs, and be in UTF-8,\
-        \ UTF-16 or Windows-1252, as spreadsheets save it. A list that is sent again\
-        \ invites only those who are new in it."
+        \ role, weight and message. With email, it can also have name and language\
+        \ (a BCP 47 tag). Other columns are named in the response and otherwise ignored.\
+        \ The table can have commas, semicolons or tabs, and be in UTF-8, UTF-16 or\
+        \ Windows-1252, as spreadsheets save it. A list that is sent again invites\
+        \ only those who are new in it."
       tags:
       - invitations
       parameters:
@@ -8597,6 +8639,11 @@ paths:
           $ref: "#/components/schemas/InvitationState"
         name: state
         in: query
+      - description: "With true, only invitations that have a mailProblem"
+        name: undelivered
+        in: query
+        schema:
+          type: boolean
       responses:
         "200":
           description: One page

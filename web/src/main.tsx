@@ -37,6 +37,7 @@ const routes: Route[] = [
     ask: askForProposal,
   },
   { path: "/p/:id/check", load: () => import("./pages/check"), words: ["ballot", "check"] },
+  { path: "/p/:id/turnout", load: () => import("./pages/turnout"), words: ["account", "turnout"] },
   { path: "/privacy", load: () => import("./pages/privacy"), words: ["legal", "not-found"] },
   { path: "/register", load: () => import("./pages/register"), words: ["account", "register"] },
   {

@@ -11,6 +11,7 @@ import { later } from "../parts/loading/later";
 import { Show } from "../parts/loading/loaded";
 import { Page } from "../parts/page/page";
 import Markdown from "../parts/text/markdown";
+import { runs } from "../rules/roles";
 import type { PageProps } from "../shell/router";
 import { words } from "../words/words";
 import { Beside } from "./proposal/beside";
@@ -26,6 +27,7 @@ import { VotePanel } from "./vote/panel";
 const text = words<typeof import("../words/proposal.en.json")>("proposal");
 
 const Actions = later(() => import("./proposal/actions/actions"), ["actions"], <Room />);
+const TurnoutLink = later(() => import("./turnout/link"), ["turnout"], null);
 const Versions = later(() => import("./proposal/versions/versions"), ["versions", "actions"], <Room />);
 const Discussion = later(() => import("./proposal/discussion/discussion"), ["discussion"], <Room />);
 
@@ -92,6 +94,7 @@ function Whole({ proposal, again }: { proposal: Schemas["Proposal"]; again(): vo
             <Markdown>{proposal.body}</Markdown>
           </section>
           {!isOver(proposal) && !isDraft && vote}
+          {runs(around.role) && <TurnoutLink proposal={proposal} />}
           {proposal.actions.length > 0 && <Actions proposal={proposal} around={around} onChange={again} />}
         </div>
         <Beside proposal={proposal} around={around} onChange={again} />

@@ -40,7 +40,7 @@ it("a member follows the mail about a vote to the ballot, and votes", async () =
   const draft = await post("/proposals", { spaceId: space.id, title, body, system: "basic", endsAt }, accessToken);
   await post(`/proposals/${draft.id}/publish`, {}, accessToken);
 
-  const page = await open(await mailedLink(desk, email, "Open the proposal"), {
+  const page = await open(await mailedLink(desk, email, "Vote now"), {
     viewport: { width: 360, height: 740 },
   });
 

@@ -62,6 +62,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/proposals/{id}/turnout": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How many have voted, and when the others can be reminded
+         * @description For admins and owners. It has no choices, so it also answers while the rules hide the tally.
+         */
+        get: operations["turnout"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/proposals/{id}/turnout/missing-voters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists who can vote and has not
+         * @description For admins and owners. People who have delegated their vote are listed until they vote themselves.
+         */
+        get: operations["listMissingVoters"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/proposals/{id}/turnout/reminders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reminds all who have not voted
+         * @description For admins and owners, at the earliest four hours after the last reminder. People are told as they have chosen for VOTE_ENDS_SOON.
+         */
+        post: operations["remindMissingVoters"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/spaces/{spaceId}/webhooks": {
         parameters: {
             query?: never;
@@ -152,6 +212,32 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        AdminTurnout: {
+            /**
+             * Format: int64
+             * @description How many of them have.
+             */
+            ballots: number;
+            /**
+             * @description The weight of all ballots, with delegated weight.
+             * @example 1250
+             */
+            castWeight: string;
+            /** @description From when on an admin can send a reminder; null if not while the vote is open. */
+            remindableAt: ((string | components["schemas"]["Instant"] | null) | null) | components["schemas"]["Instant"] | null;
+            /** @description When the last reminder was sent, by the clock or by an admin. */
+            remindedAt: ((string | components["schemas"]["Instant"] | null) | null) | components["schemas"]["Instant"] | null;
+            /**
+             * @description The weight of all who can vote.
+             * @example 1731
+             */
+            totalWeight: string;
+            /**
+             * Format: int64
+             * @description How many people can vote.
+             */
+            voters: number;
+        };
         /** @enum {string} */
         DeliveryState: "WAITING" | "DONE" | "FAILED";
         /**
@@ -159,6 +245,17 @@ export interface components {
          * @example 2022-03-10T16:15:50Z
          */
         Instant: string;
+        MissingVoter: {
+            /** @description Null if the id is not that of an active account. */
+            displayName: string | null;
+            /** @description Whether the person has a confirmed address for reminders. */
+            hasAddress: boolean;
+            voterId: components["schemas"]["UUID"];
+        };
+        MissingVoterPage: {
+            items: components["schemas"]["MissingVoter"][];
+            nextCursor: string | null;
+        };
         Notification: {
             /** @description Who did it, if it was a person. */
             actorId: ((string | components["schemas"]["UUID"] | null) | null) | components["schemas"]["UUID"] | null;
@@ -178,6 +275,8 @@ export interface components {
             spaceName: string | null;
             /** @description What exactly happened, for kinds that have several cases. */
             variant: ((string | components["schemas"]["Variant"] | null) | null) | components["schemas"]["Variant"] | null;
+            /** @description Whether the vote has a result, or was canceled. That can be before endsAt. */
+            voteOver: boolean;
         };
         /** @enum {string} */
         NotificationKind: "INVITED" | "JOINED" | "JOIN_REQUESTED" | "VOTE_OPENED" | "VOTE_ENDS_SOON" | "RESULT" | "DELEGATION" | "REPLY" | "MENTION" | "MODERATION" | "EXECUTION_FAILED";
@@ -400,6 +499,73 @@ export interface operations {
         responses: {
             /** @description They are marked as read */
             204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    turnout: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The turnout */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AdminTurnout"];
+                };
+            };
+        };
+    };
+    listMissingVoters: {
+        parameters: {
+            query?: {
+                cursor?: string;
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MissingVoterPage"];
+                };
+            };
+        };
+    };
+    remindMissingVoters: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description They will be reminded at once */
+            202: {
                 headers: {
                     [name: string]: unknown;
                 };

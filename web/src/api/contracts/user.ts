@@ -2231,7 +2231,7 @@ export interface paths {
         put?: never;
         /**
          * Invite many people at once
-         * @description For owners, and for admins if they may give each of the roles. Takes up to 5,000 lines. If one line is not valid, no invitation is sent. The first line names the columns: one of userId, handle and email, and optionally role, weight and message. Other columns are named in the response and otherwise ignored. The table can have commas, semicolons or tabs, and be in UTF-8, UTF-16 or Windows-1252, as spreadsheets save it. A list that is sent again invites only those who are new in it.
+         * @description For owners, and for admins if they may give each of the roles. Takes up to 5,000 lines. If one line is not valid, no invitation is sent. The first line names the columns: one of userId, handle and email, and optionally role, weight and message. With email, it can also have name and language (a BCP 47 tag). Other columns are named in the response and otherwise ignored. The table can have commas, semicolons or tabs, and be in UTF-8, UTF-16 or Windows-1252, as spreadsheets save it. A list that is sent again invites only those who are new in it.
          */
         post: {
             parameters: {
@@ -2290,6 +2290,8 @@ export interface paths {
                     limit?: number;
                     /** @description Only invitations in this state */
                     state?: components["schemas"]["InvitationState"];
+                    /** @description With true, only invitations that have a mailProblem */
+                    undelivered?: boolean;
                 };
                 header?: never;
                 path: {
@@ -4112,8 +4114,20 @@ export interface components {
             id: components["schemas"]["UUID"];
             invitedBy: components["schemas"]["UUID"];
             kind: components["schemas"]["InvitationKind"];
+            /**
+             * @description The language that the inviter chose, if kind is ADDRESS
+             * @example de
+             */
+            locale?: string;
+            /** @description Why its latest mail was not delivered. Missing if no problem is known, or if the invitation is closed */
+            mailProblem?: components["schemas"]["MailProblem"];
             /** @example We would love to have you. */
             message: string;
+            /**
+             * @description The name that the inviter gave, if kind is ADDRESS
+             * @example Ada Lovelace
+             */
+            name?: string;
             role: components["schemas"]["Role"];
             sentAt: components["schemas"]["Instant"];
             spaceId: components["schemas"]["UUID"];
@@ -4144,6 +4158,11 @@ export interface components {
             pending: number;
             /** Format: int32 */
             revoked: number;
+            /**
+             * Format: int32
+             * @description Those of the pending and expired ones that have a mailProblem
+             */
+            undelivered: number;
         };
         /** @enum {string} */
         InvitationKind: "ACCOUNT" | "ADDRESS" | "LINK";
@@ -4177,8 +4196,18 @@ export interface components {
             email?: string;
             /** @example ada */
             handle?: string;
+            /**
+             * @description The language of the mail, as a BCP 47 tag; by default mine. People with an account get it in their own language
+             * @example de
+             */
+            locale?: string;
             /** @example We would love to have you. */
             message?: string;
+            /**
+             * @description Only with email. The mail greets the person by it, and a new account gets it
+             * @example Ada Lovelace
+             */
+            name?: string;
             /** @description true for a link that everyone can use who has it. It can only give the role MEMBER */
             openLink?: boolean;
             /**
@@ -4318,6 +4347,8 @@ export interface components {
             /** @example seven gulls on a quiet pier */
             password: string;
         };
+        /** @enum {string} */
+        MailProblem: "DELAYED" | "REFUSED" | "GIVEN_UP" | "TURNED_OFF" | "NO_ADDRESS";
         Member: {
             /**
              * @description The key of their picture, which is at /images/{key}

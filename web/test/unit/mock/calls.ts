@@ -237,6 +237,12 @@ export const CALLS = {
     [`GET ${TREES}/electorate/${ADA}/received`, 200],
   ],
   "notifications and webhooks": [
+    [`GET ${QUAY}/turnout`, 200],
+    [`GET ${QUAY}/turnout`, 403, { as: "newcomer" }],
+    [`GET ${QUAY}/turnout/missing-voters`, 200],
+    [`POST ${QUAY}/turnout/reminders`, 202],
+    [`POST ${QUAY}/turnout/reminders`, 429],
+    [`POST ${TREES}/turnout/reminders`, 409],
     ["GET /notifications", 200],
     ["POST /notifications/read", 204, { body: { until } }],
     ["GET /notifications/preferences", 200],

@@ -85,6 +85,7 @@ public final class PublicRoutes {
                         readOnly("/api/v1/users/me/votes", VOTING),
                         plain("/api/v1/notifications/**", NOTIFICATION).unshared(),
                         plain("/api/v1/spaces/*/webhooks/**", NOTIFICATION),
+                        plain("/api/v1/proposals/*/turnout/**", NOTIFICATION).unshared(),
                         plain("/unsubscribe/*", NOTIFICATION).unshared(),
                         upload("/api/v1/uploads"),
                         upload("/api/v1/uploads/*"),
