@@ -90,7 +90,9 @@ x-users: &users
   DAO_SESSIONS_SECURE_COOKIE: "false"
   # Who operates the platform: handles or confirmed addresses, separated by commas (docs/operators.md).
   DAO_OPERATORS: ${DAO_OPERATORS:-}
-  # Without an issuer, people sign in with a password only.
+  # "false" switches off the sign-in by a link or a code from a mail.
+  DAO_LOGIN_BY_MAIL:
+  # Without an issuer, no provider is offered.
   DAO_OIDC_ISSUER: ${DAO_OIDC_ISSUER:-}
   DAO_OIDC_CLIENT_ID: ${DAO_OIDC_CLIENT_ID:-}
   DAO_OIDC_CLIENT_SECRET: ${DAO_OIDC_CLIENT_SECRET:-}

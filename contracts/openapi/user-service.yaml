@@ -1,4 +1,3 @@
----
 openapi: 3.1.0
 components:
   schemas:
@@ -18,7 +17,7 @@ components:
       - updatedAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         handle:
           type: string
           examples:
@@ -33,33 +32,33 @@ components:
           - ada@example.org
         emailVerifiedAt:
           anyOf:
-          - $ref: "#/components/schemas/Instant"
-          - type: "null"
+          - $ref: '#/components/schemas/Instant'
+          - type: 'null'
         locale:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - en-GB
         timeZone:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - Europe/London
         avatar:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: "The key of my picture, which is at /images/{key}"
+          description: The key of my picture, which is at /images/{key}
         status:
-          $ref: "#/components/schemas/AccountStatus"
+          $ref: '#/components/schemas/AccountStatus'
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         updatedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     AccountStatus:
       type: string
       enum:
@@ -79,13 +78,13 @@ components:
           - My phone
           maxLength: 100
         credential:
-          $ref: "#/components/schemas/RegistrationResponseJSON"
+          $ref: '#/components/schemas/RegistrationResponseJSON'
     AdmitRequest:
       type: object
-      description: "For the usual role and weight, send {}."
+      description: For the usual role and weight, send {}.
       properties:
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
           type: string
           examples:
           - MEMBER
@@ -93,13 +92,13 @@ components:
         weight:
           type: string
           examples:
-          - "1"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
-          description: "By default 1; 0 in a space with joinWithoutWeight, and for\
-            \ a person who had 0 before or was removed"
+          - '1'
+          pattern: ^(0|[1-9][0-9]{0,37})$
+          description: By default 1; 0 in a space with joinWithoutWeight, and for
+            a person who had 0 before or was removed
     AskRequest:
       type: object
-      description: "Without a message, send {}."
+      description: Without a message, send {}.
       properties:
         message:
           type: string
@@ -120,41 +119,41 @@ components:
       - recordedAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         kind:
-          $ref: "#/components/schemas/AuditKind"
+          $ref: '#/components/schemas/AuditKind'
         actorId:
-          description: "Who did it: an operator, or for ROLE_CHANGED a person or proposal\
-            \ of the space. null for an internal request"
+          description: 'Who did it: an operator, or for ROLE_CHANGED a person or proposal
+            of the space. null for an internal request'
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
         userId:
           description: The account that it is about
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
         spaceId:
           description: The space that it is about
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
         reason:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - Sells watches.
         details:
           type: object
           additionalProperties:
             type: string
-          description: "What was changed, such as the role before and after"
+          description: What was changed, such as the role before and after
         recordedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     AuditKind:
       type: string
       enum:
@@ -176,7 +175,7 @@ components:
           type: string
           description: Base64url
         response:
-          $ref: "#/components/schemas/AuthenticatorAssertionResponseJSON"
+          $ref: '#/components/schemas/AuthenticatorAssertionResponseJSON'
     AuthenticatorAssertionResponseJSON:
       type: object
       required:
@@ -213,7 +212,7 @@ components:
           maxItems: 8
           items:
             type: string
-            pattern: "[a-z0-9-]{1,24}"
+            pattern: '[a-z0-9-]{1,24}'
     Ban:
       type: object
       required:
@@ -226,7 +225,7 @@ components:
       - bannedAt
       properties:
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         handle:
           type: string
           examples:
@@ -238,18 +237,18 @@ components:
         avatar:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: "The key of their picture, which is at /images/{key}"
+          description: The key of their picture, which is at /images/{key}
         reason:
           type: string
           examples:
-          - "Insulted others, three times."
+          - Insulted others, three times.
         bannedBy:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         bannedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     BanRequest:
       type: object
       required:
@@ -257,12 +256,12 @@ components:
       - reason
       properties:
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         reason:
           type: string
           minLength: 1
           examples:
-          - "Insulted others, three times."
+          - Insulted others, three times.
           maxLength: 500
           description: Why. The person is told.
     BegunSignIn:
@@ -345,28 +344,28 @@ components:
           - We decide what to weave next.
           maxLength: 2000
         visibility:
-          $ref: "#/components/schemas/Visibility"
+          $ref: '#/components/schemas/Visibility'
           type: string
           examples:
           - PUBLIC
           default: PUBLIC
         joining:
-          $ref: "#/components/schemas/Joining"
+          $ref: '#/components/schemas/Joining'
           type: string
           examples:
           - REQUEST
-          description: "Who may join. By default the template decides, or everyone\
-            \ may."
+          description: Who may join. By default the template decides, or everyone
+            may.
         joinWithoutWeight:
           type: boolean
-          description: "true gives new members weight 0 instead of 1, unless an admin\
-            \ or their invitation names a weight. By default false, with every template."
+          description: true gives new members weight 0 instead of 1, unless an admin
+            or their invitation names a weight. By default false, with every template.
         template:
-          $ref: "#/components/schemas/SpaceTemplate"
+          $ref: '#/components/schemas/SpaceTemplate'
           type: string
           examples:
           - ASSOCIATION
-          description: "Chooses the first settings, as /api/v1/space-templates explains."
+          description: Chooses the first settings, as /api/v1/space-templates explains.
         timeZone:
           type: string
           examples:
@@ -388,11 +387,11 @@ components:
           - Monthly report
           maxLength: 100
         scope:
-          $ref: "#/components/schemas/TokenScope"
+          $ref: '#/components/schemas/TokenScope'
           type: string
-          description: "READ: what you can read. VOTE: also vote. MANAGE: also everything\
-            \ else, but not your password, address and tokens, and nothing as an operator\
-            \ of the platform"
+          description: 'READ: what you can read. VOTE: also vote. MANAGE: also everything
+            else, but not your password, address and tokens, and nothing as an operator
+            of the platform'
         expiresInDays:
           type: integer
           format: int32
@@ -414,7 +413,7 @@ components:
       - received
       properties:
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         delegators:
           type: integer
           format: int64
@@ -422,9 +421,9 @@ components:
         received:
           type: string
           examples:
-          - "250"
-          description: "The weight that they delegate directly: without weight that\
-            \ is passed on, and before the limit of a proposal"
+          - '250'
+          description: 'The weight that they delegate directly: without weight that
+            is passed on, and before the limit of a proposal'
     DelegateList:
       type: object
       required:
@@ -433,7 +432,7 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Delegate"
+            $ref: '#/components/schemas/Delegate'
     DelegatedPower:
       type: object
       required:
@@ -445,24 +444,24 @@ components:
         received:
           type: string
           examples:
-          - "40"
-          description: "From others, as long as they do not vote themselves"
+          - '40'
+          description: From others, as long as they do not vote themselves
         retained:
           type: string
           examples:
-          - "10"
+          - '10'
           description: The part of the own weight that is not delegated
         givenTo:
           type: array
           items:
-            $ref: "#/components/schemas/DelegatedPowerEdge"
+            $ref: '#/components/schemas/DelegatedPowerEdge'
         receivedFrom:
           type: array
           items:
-            $ref: "#/components/schemas/DelegatedPowerEdge"
-          description: "The largest delegations, at most 500"
+            $ref: '#/components/schemas/DelegatedPowerEdge'
+          description: The largest delegations, at most 500
         receivedZeroBecause:
-          $ref: "#/components/schemas/NothingReceived"
+          $ref: '#/components/schemas/NothingReceived'
           type: string
           description: Why nothing is received
     DelegatedPowerEdge:
@@ -475,24 +474,24 @@ components:
       - since
       properties:
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
           type: string
-          description: "The delegate, or in receivedFrom the delegator"
+          description: The delegate, or in receivedFrom the delegator
         scope:
-          $ref: "#/components/schemas/DelegationScope"
+          $ref: '#/components/schemas/DelegationScope'
         basisPoints:
           type: integer
           format: int32
         amount:
           type: string
           examples:
-          - "40"
+          - '40'
         since:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         expiresAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         zeroBecause:
-          $ref: "#/components/schemas/NoAmount"
+          $ref: '#/components/schemas/NoAmount'
           type: string
           description: Why the amount is 0
     DelegationPart:
@@ -503,7 +502,7 @@ components:
       - amount
       properties:
         delegateId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         basisPoints:
           type: integer
           format: int32
@@ -513,7 +512,7 @@ components:
         amount:
           type: string
           examples:
-          - "125"
+          - '125'
           description: How much of my current weight this delegate gets if these delegations
             count. Weights are whole numbers. Units that are left over by rounding
             go to the largest remainders
@@ -521,10 +520,10 @@ components:
       type: object
       required:
       - kind
-      description: "The narrowest wins: PROPOSAL, TOPIC, SPACE."
+      description: 'The narrowest wins: PROPOSAL, TOPIC, SPACE.'
       properties:
         kind:
-          $ref: "#/components/schemas/DelegationScopeKind"
+          $ref: '#/components/schemas/DelegationScopeKind'
           type: string
           examples:
           - TOPIC
@@ -534,7 +533,7 @@ components:
           - treasury
           description: A label of proposals; with TOPIC
         proposalId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
           type: string
           description: With PROPOSAL
     DelegationScopeKind:
@@ -551,15 +550,15 @@ components:
       - since
       properties:
         scope:
-          $ref: "#/components/schemas/DelegationScope"
+          $ref: '#/components/schemas/DelegationScope'
         delegates:
           type: array
           items:
-            $ref: "#/components/schemas/DelegationPart"
+            $ref: '#/components/schemas/DelegationPart'
         since:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         expiresAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     DelegationShare:
       type: object
       required:
@@ -567,7 +566,7 @@ components:
       - basisPoints
       properties:
         delegateId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         basisPoints:
           type: integer
           format: int32
@@ -584,13 +583,13 @@ components:
       - items
       properties:
         spaceId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         delegatorId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         items:
           type: array
           items:
-            $ref: "#/components/schemas/DelegationSet"
+            $ref: '#/components/schemas/DelegationSet'
     FinishSignInRequest:
       type: object
       required:
@@ -627,7 +626,7 @@ components:
       - lastUsedAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         issuer:
           type: string
           examples:
@@ -635,21 +634,21 @@ components:
         label:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - ada@example.org
           description: What the provider called the person when it was added
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         lastUsedAt:
           anyOf:
-          - $ref: "#/components/schemas/Instant"
-          - type: "null"
+          - $ref: '#/components/schemas/Instant'
+          - type: 'null'
     Instant:
       type: string
       format: date-time
       examples:
-      - 2022-03-10T16:15:50Z
+      - 2022-03-10 16:15:50+00:00
     Invitation:
       type: object
       required:
@@ -666,15 +665,15 @@ components:
       - expiresAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         spaceId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         kind:
-          $ref: "#/components/schemas/InvitationKind"
+          $ref: '#/components/schemas/InvitationKind'
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
           type: string
-          description: "The invited account, if kind is ACCOUNT"
+          description: The invited account, if kind is ACCOUNT
         handle:
           type: string
           examples:
@@ -687,54 +686,54 @@ components:
           type: string
           examples:
           - ada@example.org
-          description: "The invited address, if kind is ADDRESS"
+          description: The invited address, if kind is ADDRESS
         token:
           type: string
-          description: "If kind is LINK: everyone who has it can join on the page\
-            \ /invitation-links/{token} of this platform, or with POST /api/v1/invitation-links/{token}"
+          description: 'If kind is LINK: everyone who has it can join on the page
+            /invitation-links/{token} of this platform, or with POST /api/v1/invitation-links/{token}'
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
         weight:
           type: string
           examples:
-          - "250"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
-          description: "If it is missing, the space gives the weight"
+          - '250'
+          pattern: ^(0|[1-9][0-9]{0,37})$
+          description: If it is missing, the space gives the weight
         message:
           type: string
           examples:
           - We would love to have you.
         state:
-          $ref: "#/components/schemas/InvitationState"
+          $ref: '#/components/schemas/InvitationState'
         uses:
           type: integer
           format: int32
-          description: "How many people have joined, if kind is LINK"
+          description: How many people have joined, if kind is LINK
         invitedBy:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         sentAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         expiresAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         answeredAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         name:
           type: string
           examples:
           - Ada Lovelace
-          description: "The name that the inviter gave, if kind is ADDRESS"
+          description: The name that the inviter gave, if kind is ADDRESS
         locale:
           type: string
           examples:
           - de
-          description: "The language that the inviter chose, if kind is ADDRESS"
+          description: The language that the inviter chose, if kind is ADDRESS
         mailProblem:
-          $ref: "#/components/schemas/MailProblem"
+          $ref: '#/components/schemas/MailProblem'
           type: string
-          description: "Why its latest mail was not delivered. Missing if no problem\
-            \ is known, or if the invitation is closed"
+          description: Why its latest mail was not delivered. Missing if no problem
+            is known, or if the invitation is closed
     InvitationCounts:
       type: object
       required:
@@ -800,8 +799,8 @@ components:
           type: array
           items:
             type: string
-          description: "Columns that were not read. Check them: one of them may be\
-            \ a misspelled weight."
+          description: 'Columns that were not read. Check them: one of them may be
+            a misspelled weight.'
     InvitationState:
       type: string
       enum:
@@ -812,11 +811,10 @@ components:
       - REVOKED
     InviteRequest:
       type: object
-      description: "Exactly one of userId, handle, email and openLink says who is\
-        \ invited."
+      description: Exactly one of userId, handle, email and openLink says who is invited.
       properties:
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         handle:
           type: string
           examples:
@@ -830,7 +828,7 @@ components:
           description: true for a link that everyone can use who has it. It can only
             give the role MEMBER
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
           type: string
           examples:
           - MEMBER
@@ -838,8 +836,8 @@ components:
         weight:
           type: string
           examples:
-          - "1"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
+          - '1'
+          pattern: ^(0|[1-9][0-9]{0,37})$
           description: A whole number of up to 38 digits. By default the space gives
             it.
         message:
@@ -860,14 +858,14 @@ components:
           examples:
           - Ada Lovelace
           maxLength: 100
-          description: "Only with email. The mail greets the person by it, and a new\
-            \ account gets it"
+          description: Only with email. The mail greets the person by it, and a new
+            account gets it
         locale:
           type: string
           examples:
           - de
-          description: "The language of the mail, as a BCP 47 tag; by default mine.\
-            \ People with an account get it in their own language"
+          description: The language of the mail, as a BCP 47 tag; by default mine.
+            People with an account get it in their own language
     JoinRequest:
       type: object
       required:
@@ -879,7 +877,7 @@ components:
       - askedAt
       properties:
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         handle:
           type: string
           examples:
@@ -891,16 +889,16 @@ components:
         avatar:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: "The key of their picture, which is at /images/{key}"
+          description: The key of their picture, which is at /images/{key}
         message:
           type: string
           examples:
           - I live on the third floor.
         askedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     Joining:
       type: string
       enum:
@@ -914,7 +912,7 @@ components:
       - kid
       - use
       - alg
-      - "n"
+      - n
       - e
       properties:
         kty:
@@ -932,7 +930,7 @@ components:
           type: string
           examples:
           - RS256
-        "n":
+        n:
           type: string
           description: The modulus
         e:
@@ -948,7 +946,7 @@ components:
         keys:
           type: array
           items:
-            $ref: "#/components/schemas/JsonWebKey"
+            $ref: '#/components/schemas/JsonWebKey'
     Limits:
       type: object
       required:
@@ -967,8 +965,8 @@ components:
           format: int32
     LimitsRequest:
       type: object
-      description: "Where a limit is null or missing, that of the platform holds.\
-        \ What a space has beyond a new limit stays."
+      description: Where a limit is null or missing, that of the platform holds. What
+        a space has beyond a new limit stays.
       properties:
         members:
           type: integer
@@ -999,36 +997,45 @@ components:
       - subjectId
       - expiresAt
       - fields
+      - signInFields
       - words
       properties:
         kind:
-          $ref: "#/components/schemas/LinkKind"
+          $ref: '#/components/schemas/LinkKind'
         address:
           type: string
           examples:
           - ada@example.org
           description: Where the link was sent to
         subjectId:
-          description: "What it is about, such as an invitation"
+          description: What it is about, such as an invitation
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
         expiresAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         fields:
           type: array
           items:
             type: string
           description: What has to be sent with the request that uses the link
+        signInFields:
+          type:
+          - array
+          - 'null'
+          items:
+            type: string
+          description: What has to be sent to POST /auth/login/link, which uses the
+            link and signs in; null if this link signs no one in
         words:
           type: object
           additionalProperties:
             type: string
-          description: "Words for the text of the page, such as handle"
+          description: Words for the text of the page, such as handle
     LinkAnswers:
       type: object
-      description: "Send the fields that the link asks for; without any, send {}."
+      description: Send the fields that the link asks for; without any, send {}.
       properties:
         password:
           type: string
@@ -1049,8 +1056,8 @@ components:
           type: string
           examples:
           - en-GB
-          description: "With a new account: the language of mails to you, as a BCP\
-            \ 47 tag"
+          description: 'With a new account: the language of mails to you, as a BCP
+            47 tag'
     LinkIdentityRequest:
       type: object
       required:
@@ -1082,6 +1089,8 @@ components:
       - CHANGE_ADDRESS
       - UNDO_ADDRESS_CHANGE
       - ACCEPT_INVITATION
+      - SIGN_IN
+      - BALLOT
     LoginRequest:
       type: object
       required:
@@ -1096,8 +1105,8 @@ components:
         handle:
           type: string
           maxLength: 32
-          description: "Only for an account whose address others hold: it has no address\
-            \ to sign in by"
+          description: 'Only for an account whose address others hold: it has no address
+            to sign in by'
         password:
           type: string
           minLength: 1
@@ -1124,7 +1133,7 @@ components:
       - joinedAt
       properties:
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         handle:
           type: string
           examples:
@@ -1136,19 +1145,19 @@ components:
         avatar:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: "The key of their picture, which is at /images/{key}"
+          description: The key of their picture, which is at /images/{key}
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
         weight:
           type: string
           examples:
-          - "250"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
+          - '250'
+          pattern: ^(0|[1-9][0-9]{0,37})$
         joinedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     NewAuthenticatorApp:
       type: object
       required:
@@ -1159,12 +1168,12 @@ components:
           type: string
           examples:
           - JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP
-          description: "To type into the app, if it cannot read the QR code"
+          description: To type into the app, if it cannot read the QR code
         uri:
           type: string
           examples:
           - otpauth://totp/dao.example.org:ada?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=dao.example.org&algorithm=SHA1&digits=6&period=30
-          description: "To show as a QR code, which the app reads"
+          description: To show as a QR code, which the app reads
     NewPasskey:
       type: object
       required:
@@ -1172,13 +1181,13 @@ components:
       - recoveryCodes
       properties:
         passkey:
-          $ref: "#/components/schemas/Passkey"
+          $ref: '#/components/schemas/Passkey'
         recoveryCodes:
           type: array
           items:
             type: string
-          description: "Shown once: keep them where you find them without your devices.\
-            \ Empty if you still have some"
+          description: 'Shown once: keep them where you find them without your devices.
+            Empty if you still have some'
     NewProgramToken:
       type: object
       required:
@@ -1189,7 +1198,7 @@ components:
           type: string
           description: The secret. It is shown only now
         details:
-          $ref: "#/components/schemas/ProgramToken"
+          $ref: '#/components/schemas/ProgramToken'
     NoAmount:
       type: string
       enum:
@@ -1211,7 +1220,7 @@ components:
       - about
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         slug:
           type: string
           examples:
@@ -1241,7 +1250,7 @@ components:
       - appointedAt
       properties:
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         handle:
           type: string
           examples:
@@ -1257,13 +1266,13 @@ components:
         appointedBy:
           description: The operator who has appointed the person
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
         appointedAt:
           anyOf:
-          - $ref: "#/components/schemas/Instant"
-          - type: "null"
+          - $ref: '#/components/schemas/Instant'
+          - type: 'null'
     Operators:
       type: object
       required:
@@ -1272,7 +1281,7 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Operator"
+            $ref: '#/components/schemas/Operator'
     OwnInvitation:
       type: object
       required:
@@ -1284,17 +1293,17 @@ components:
       - expiresAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         space:
-          $ref: "#/components/schemas/OfferedSpace"
+          $ref: '#/components/schemas/OfferedSpace'
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
         weight:
           type: string
           examples:
-          - "250"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
-          description: "If it is missing, the space gives the weight"
+          - '250'
+          pattern: ^(0|[1-9][0-9]{0,37})$
+          description: If it is missing, the space gives the weight
         message:
           type: string
           examples:
@@ -1305,9 +1314,9 @@ components:
           - Ada Lovelace
           description: Missing if a proposal decided it
         sentAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         expiresAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     OwnSpace:
       type: object
       required:
@@ -1317,16 +1326,16 @@ components:
       - joinedAt
       properties:
         space:
-          $ref: "#/components/schemas/Space"
+          $ref: '#/components/schemas/Space'
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
         weight:
           type: string
           examples:
-          - "250"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
+          - '250'
+          pattern: ^(0|[1-9][0-9]{0,37})$
         joinedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     PageAuditEntry:
       type: object
       required:
@@ -1336,11 +1345,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/AuditEntry"
+            $ref: '#/components/schemas/AuditEntry'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageBanView:
       type: object
       required:
@@ -1350,11 +1359,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Ban"
+            $ref: '#/components/schemas/Ban'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageIdentityView:
       type: object
       required:
@@ -1364,11 +1373,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Identity"
+            $ref: '#/components/schemas/Identity'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageInvitationView:
       type: object
       required:
@@ -1379,15 +1388,15 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Invitation"
+            $ref: '#/components/schemas/Invitation'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
         counts:
-          $ref: "#/components/schemas/InvitationCounts"
+          $ref: '#/components/schemas/InvitationCounts'
           type: object
-          description: "Of all invitations of the space, whatever the page shows"
+          description: Of all invitations of the space, whatever the page shows
     PageJoinRequestView:
       type: object
       required:
@@ -1397,11 +1406,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/JoinRequest"
+            $ref: '#/components/schemas/JoinRequest'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageMemberView:
       type: object
       required:
@@ -1411,11 +1420,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Member"
+            $ref: '#/components/schemas/Member'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageOwnInvitationView:
       type: object
       required:
@@ -1425,11 +1434,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/OwnInvitation"
+            $ref: '#/components/schemas/OwnInvitation'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageOwnSpaceView:
       type: object
       required:
@@ -1439,11 +1448,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/OwnSpace"
+            $ref: '#/components/schemas/OwnSpace'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PagePlatformAccount:
       type: object
       required:
@@ -1453,11 +1462,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/PlatformAccount"
+            $ref: '#/components/schemas/PlatformAccount'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PagePlatformSpace:
       type: object
       required:
@@ -1467,11 +1476,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/PlatformSpace"
+            $ref: '#/components/schemas/PlatformSpace'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageProgramTokenView:
       type: object
       required:
@@ -1481,11 +1490,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/ProgramToken"
+            $ref: '#/components/schemas/ProgramToken'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageSessionView:
       type: object
       required:
@@ -1495,11 +1504,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Session"
+            $ref: '#/components/schemas/Session'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     PageSpaceView:
       type: object
       required:
@@ -1509,11 +1518,11 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Space"
+            $ref: '#/components/schemas/Space'
         nextCursor:
           type:
           - string
-          - "null"
+          - 'null'
     Passkey:
       type: object
       required:
@@ -1524,20 +1533,20 @@ components:
       - lastUsedAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         name:
           type: string
           examples:
           - My phone
         synced:
           type: boolean
-          description: "Whether it is also on other devices, or in a backup"
+          description: Whether it is also on other devices, or in a backup
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         lastUsedAt:
           anyOf:
-          - $ref: "#/components/schemas/Instant"
-          - type: "null"
+          - $ref: '#/components/schemas/Instant'
+          - type: 'null'
     PasskeyAlgorithm:
       type: object
       required:
@@ -1610,7 +1619,7 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/Passkey"
+            $ref: '#/components/schemas/Passkey'
     People:
       type: object
       required:
@@ -1619,7 +1628,7 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/PublicAccount"
+            $ref: '#/components/schemas/PublicAccount'
     PlatformAccount:
       type: object
       required:
@@ -1634,7 +1643,7 @@ components:
       - suspension
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         handle:
           type: string
           examples:
@@ -1646,18 +1655,18 @@ components:
         avatar:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: "The key of their picture, which is at /images/{key}"
+          description: The key of their picture, which is at /images/{key}
         emailConfirmed:
           type: boolean
-          description: "Whether the person has proved to read the mail of their address.\
-            \ If not, it may belong to another person"
+          description: Whether the person has proved to read the mail of their address.
+            If not, it may belong to another person
         status:
-          $ref: "#/components/schemas/AccountStatus"
+          $ref: '#/components/schemas/AccountStatus'
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         spaces:
           type: integer
           format: int32
@@ -1665,9 +1674,9 @@ components:
         suspension:
           description: Why the account is suspended
           anyOf:
-          - $ref: "#/components/schemas/Suspension"
+          - $ref: '#/components/schemas/Suspension'
             type: object
-          - type: "null"
+          - type: 'null'
     PlatformSpace:
       type: object
       required:
@@ -1682,7 +1691,7 @@ components:
       - createdAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         slug:
           type: string
           examples:
@@ -1692,7 +1701,7 @@ components:
           examples:
           - Friends of Analytical Engines
         visibility:
-          $ref: "#/components/schemas/Visibility"
+          $ref: '#/components/schemas/Visibility'
         members:
           type: integer
           format: int32
@@ -1702,15 +1711,15 @@ components:
         closedReason:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - Sells watches.
         closedAt:
           anyOf:
-          - $ref: "#/components/schemas/Instant"
-          - type: "null"
+          - $ref: '#/components/schemas/Instant'
+          - type: 'null'
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     Power:
       type: object
       required:
@@ -1720,27 +1729,27 @@ components:
       - weight
       properties:
         spaceId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         userId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         at:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         weight:
           type: string
           examples:
-          - "250"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
+          - '250'
+          pattern: ^(0|[1-9][0-9]{0,37})$
         sources:
           type: array
           items:
-            $ref: "#/components/schemas/PowerSource"
+            $ref: '#/components/schemas/PowerSource'
           description: Where the weight comes from. Only with explain=true
         zeroBecause:
-          $ref: "#/components/schemas/ZeroReason"
+          $ref: '#/components/schemas/ZeroReason'
           type: string
           description: Why the own weight is 0. Only with explain=true
         delegated:
-          $ref: "#/components/schemas/DelegatedPower"
+          $ref: '#/components/schemas/DelegatedPower'
           type: object
           description: The weight that is delegated to others and comes from them.
             Only with explain=true
@@ -1753,21 +1762,21 @@ components:
       - setBy
       properties:
         source:
-          $ref: "#/components/schemas/WeightSource"
+          $ref: '#/components/schemas/WeightSource'
           type: string
           examples:
           - SET
         weight:
           type: string
           examples:
-          - "250"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
+          - '250'
+          pattern: ^(0|[1-9][0-9]{0,37})$
         since:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
           type: string
           description: Since when the member has this weight
         setBy:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
           type: string
           description: Who set it
     ProfileChange:
@@ -1794,10 +1803,10 @@ components:
         avatar:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
+          pattern: ^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$
           description: The key of a picture that was uploaded without a space. Null
             removes the picture
     ProgramAccess:
@@ -1822,7 +1831,7 @@ components:
           - 600
           description: Seconds
         scope:
-          $ref: "#/components/schemas/TokenScope"
+          $ref: '#/components/schemas/TokenScope'
     ProgramToken:
       type: object
       required:
@@ -1834,21 +1843,21 @@ components:
       - lastUsedAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         name:
           type: string
           examples:
           - Monthly report
         scope:
-          $ref: "#/components/schemas/TokenScope"
+          $ref: '#/components/schemas/TokenScope'
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         expiresAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         lastUsedAt:
           anyOf:
-          - $ref: "#/components/schemas/Instant"
-          - type: "null"
+          - $ref: '#/components/schemas/Instant'
+          - type: 'null'
     ProgramTokenRequest:
       type: object
       required:
@@ -1867,29 +1876,29 @@ components:
       - threshold
       properties:
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
           type: string
           description: The lowest role that may publish proposals.
         actionsRole:
           type:
           - string
-          - "null"
+          - 'null'
           description: The lowest role that may publish proposals with actions. By
             default OWNER.
           anyOf:
-          - $ref: "#/components/schemas/Role"
-          - type: "null"
+          - $ref: '#/components/schemas/Role'
+          - type: 'null'
         threshold:
           type: string
           examples:
-          - "100"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
+          - '100'
+          pattern: ^(0|[1-9][0-9]{0,37})$
           description: The lowest own weight that an author needs immediately before
             publishing.
         openPerAuthor:
           type:
           - integer
-          - "null"
+          - 'null'
           format: int32
           description: How many undecided proposals an author may have.
           maximum: 10000
@@ -1897,7 +1906,7 @@ components:
         perAuthorPerDay:
           type:
           - integer
-          - "null"
+          - 'null'
           format: int32
           description: How many proposals an author may publish in 24 hours.
           maximum: 10000
@@ -1913,7 +1922,7 @@ components:
         name:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - Example Cooperative
           description: For the label of the button
@@ -1928,7 +1937,7 @@ components:
       - createdAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         handle:
           type: string
           examples:
@@ -1940,14 +1949,14 @@ components:
         avatar:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: "The key of their picture, which is at /images/{key}"
+          description: The key of their picture, which is at /images/{key}
         status:
-          $ref: "#/components/schemas/AccountStatus"
+          $ref: '#/components/schemas/AccountStatus'
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     PublicKeyCredentialCreationOptionsJSON:
       type: object
       required:
@@ -1961,16 +1970,16 @@ components:
       - attestation
       properties:
         rp:
-          $ref: "#/components/schemas/PasskeyParty"
+          $ref: '#/components/schemas/PasskeyParty'
         user:
-          $ref: "#/components/schemas/PasskeyUser"
+          $ref: '#/components/schemas/PasskeyUser'
         challenge:
           type: string
           description: Base64url
         pubKeyCredParams:
           type: array
           items:
-            $ref: "#/components/schemas/PasskeyAlgorithm"
+            $ref: '#/components/schemas/PasskeyAlgorithm'
         timeout:
           type: integer
           format: int64
@@ -1980,10 +1989,10 @@ components:
         excludeCredentials:
           type: array
           items:
-            $ref: "#/components/schemas/PublicKeyCredentialDescriptorJSON"
-          description: "My passkeys: a device that has one of them refuses another"
+            $ref: '#/components/schemas/PublicKeyCredentialDescriptorJSON'
+          description: 'My passkeys: a device that has one of them refuses another'
         authenticatorSelection:
-          $ref: "#/components/schemas/PasskeySelection"
+          $ref: '#/components/schemas/PasskeySelection'
         attestation:
           type: string
           examples:
@@ -2031,7 +2040,7 @@ components:
         allowCredentials:
           type: array
           items:
-            $ref: "#/components/schemas/PublicKeyCredentialDescriptorJSON"
+            $ref: '#/components/schemas/PublicKeyCredentialDescriptorJSON'
           description: Empty if every passkey for this platform will do
         userVerification:
           type: string
@@ -2046,32 +2055,32 @@ components:
         end. Weight that I do not delegate counts only if I vote myself.
       properties:
         scope:
-          $ref: "#/components/schemas/DelegationScope"
+          $ref: '#/components/schemas/DelegationScope'
         delegates:
           type: array
           maxItems: 20
           items:
-            $ref: "#/components/schemas/DelegationShare"
+            $ref: '#/components/schemas/DelegationShare'
         expiresAt:
           type: string
           examples:
-          - 2027-01-01T00:00:00Z
+          - 2027-01-01 00:00:00+00:00
           description: When the delegations end. Without it they do not expire
     PutMemberRequest:
       type: object
-      description: "Fields that are left out stay as they are. A new member has the\
-        \ role MEMBER and weight 1 by default, or 0 in a space with joinWithoutWeight."
+      description: Fields that are left out stay as they are. A new member has the
+        role MEMBER and weight 1 by default, or 0 in a space with joinWithoutWeight.
       properties:
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
           type: string
           examples:
           - MODERATOR
         weight:
           type: string
           examples:
-          - "250"
-          pattern: "^(0|[1-9][0-9]{0,37})$"
+          - '250'
+          pattern: ^(0|[1-9][0-9]{0,37})$
           description: A whole number of up to 38 digits
     ReasonRequest:
       type: object
@@ -2115,7 +2124,7 @@ components:
           examples:
           - charles
           maxLength: 32
-          pattern: "^[a-z0-9_-]{3,32}$"
+          pattern: ^[a-z0-9_-]{3,32}$
         displayName:
           type: string
           minLength: 1
@@ -2134,15 +2143,14 @@ components:
           type: string
           examples:
           - en-GB
-          description: "The language of mails to you, as a BCP 47 tag. By default\
-            \ English"
+          description: The language of mails to you, as a BCP 47 tag. By default English
     RegistrationResponseJSON:
       type: object
       required:
       - response
       properties:
         response:
-          $ref: "#/components/schemas/AuthenticatorAttestationResponseJSON"
+          $ref: '#/components/schemas/AuthenticatorAttestationResponseJSON'
     RemovalRequest:
       type: object
       required:
@@ -2189,7 +2197,7 @@ components:
       type: object
       required:
       - ticket
-      description: "Send one of code, recoveryCode and credential."
+      description: Send one of code, recoveryCode and credential.
       properties:
         ticket:
           type: string
@@ -2199,7 +2207,7 @@ components:
         code:
           type: string
           examples:
-          - "492039"
+          - '492039'
           maxLength: 20
           description: Of the authenticator app
         recoveryCode:
@@ -2208,10 +2216,10 @@ components:
           - 0k7m2-q9x4t
           maxLength: 40
         credential:
-          $ref: "#/components/schemas/AuthenticationResponseJSON"
+          $ref: '#/components/schemas/AuthenticationResponseJSON'
           type: object
-          description: "What toJSON() of the PublicKeyCredential gives, which was\
-            \ asked for with passkeyOptions"
+          description: What toJSON() of the PublicKeyCredential gives, which was asked
+            for with passkeyOptions
     SecondFactors:
       type: object
       required:
@@ -2244,7 +2252,7 @@ components:
       - expiresAt
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         current:
           type: boolean
           description: Whether this request belongs to it
@@ -2257,11 +2265,11 @@ components:
           examples:
           - 203.0.113.7
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         lastUsedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         expiresAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
           type: string
           description: Unless it is used before
     SignOffSettings:
@@ -2276,7 +2284,7 @@ components:
           maximum: 100
           minimum: 0
         role:
-          $ref: "#/components/schemas/Role"
+          $ref: '#/components/schemas/Role'
           type: string
           description: The lowest role that may sign.
     SignedIn:
@@ -2301,7 +2309,7 @@ components:
           - 600
           description: Seconds
         user:
-          $ref: "#/components/schemas/Account"
+          $ref: '#/components/schemas/Account'
     Space:
       type: object
       required:
@@ -2319,9 +2327,10 @@ components:
       - joinWithoutWeight
       - createdAt
       - updatedAt
+      - ballotLinks
       properties:
         id:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         slug:
           type: string
           examples:
@@ -2337,43 +2346,47 @@ components:
         logo:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: "The key of a picture. It is at /images/{key}; that of a private\
-            \ space has a signed address"
+          description: The key of a picture. It is at /images/{key}; that of a private
+            space has a signed address
         cover:
           type:
           - string
-          - "null"
-          description: "The key of a wide picture for the top of the page, like the\
-            \ logo"
+          - 'null'
+          description: The key of a wide picture for the top of the page, like the
+            logo
         visibility:
-          $ref: "#/components/schemas/Visibility"
+          $ref: '#/components/schemas/Visibility'
         joining:
-          $ref: "#/components/schemas/Joining"
+          $ref: '#/components/schemas/Joining'
         status:
-          $ref: "#/components/schemas/SpaceStatus"
+          $ref: '#/components/schemas/SpaceStatus'
         closed:
           type: boolean
-          description: "Whether operators of the platform have closed the space. It\
-            \ can be read as before, but has no new members, invitations, proposals\
-            \ and comments"
+          description: Whether operators of the platform have closed the space. It
+            can be read as before, but has no new members, invitations, proposals
+            and comments
         closedReason:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - Sells watches.
           description: Why it is closed
         joinWithoutWeight:
           type: boolean
-          description: "Whether new members get weight 0 instead of 1, unless an admin\
-            \ or their invitation names a weight"
+          description: Whether new members get weight 0 instead of 1, unless an admin
+            or their invitation names a weight
         createdAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
         updatedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
+        ballotLinks:
+          type: boolean
+          description: Whether the personal link in a mail about a vote lets its holder
+            vote without signing in
     SpaceChange:
       type: object
       description: Fields that are left out or null stay as they are. Only logo and
@@ -2394,32 +2407,37 @@ components:
           type: boolean
           description: Applies to those who join from now on
         visibility:
-          $ref: "#/components/schemas/Visibility"
+          $ref: '#/components/schemas/Visibility'
           type: string
           examples:
           - UNLISTED
         joining:
-          $ref: "#/components/schemas/Joining"
+          $ref: '#/components/schemas/Joining'
           type: string
           examples:
           - REQUEST
         logo:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
+          pattern: ^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$
           description: The key of a picture that was uploaded to the space. Null removes
             the logo
         cover:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
-          description: "A wide picture for the top of the page, like the logo"
+          pattern: ^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$
+          description: A wide picture for the top of the page, like the logo
+        ballotLinks:
+          type: boolean
+          examples:
+          - false
+          description: False requires a full sign-in to vote
     SpaceLimits:
       type: object
       required:
@@ -2430,27 +2448,27 @@ components:
       - defaults
       properties:
         spaceId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         members:
           type:
           - integer
-          - "null"
+          - 'null'
           format: int32
           description: null if that of the platform holds
         openProposals:
           type:
           - integer
-          - "null"
+          - 'null'
           format: int32
           description: null if that of the platform holds
         invitationsPerDay:
           type:
           - integer
-          - "null"
+          - 'null'
           format: int32
           description: null if that of the platform holds
         defaults:
-          $ref: "#/components/schemas/Limits"
+          $ref: '#/components/schemas/Limits'
           type: object
           description: The limits of the platform
     SpaceSettings:
@@ -2462,22 +2480,22 @@ components:
       - onlyByProposal
       properties:
         proposing:
-          $ref: "#/components/schemas/ProposingSettings"
+          $ref: '#/components/schemas/ProposingSettings'
         signOffs:
-          $ref: "#/components/schemas/SignOffSettings"
+          $ref: '#/components/schemas/SignOffSettings'
         timelock:
-          $ref: "#/components/schemas/TimelockSettings"
+          $ref: '#/components/schemas/TimelockSettings'
         defaultRules:
           type:
           - object
-          - "null"
+          - 'null'
           additionalProperties: {}
           description: Voting rules that differ from the defaults of the voting system.
         onlyByProposal:
           type: boolean
           description: Whether only proposals can change these settings.
         voting:
-          $ref: "#/components/schemas/VotingSettings"
+          $ref: '#/components/schemas/VotingSettings'
     SpaceSettingsVersion:
       type: object
       required:
@@ -2490,32 +2508,32 @@ components:
       - setAt
       properties:
         spaceId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         version:
           type: integer
           format: int64
-          description: "Counts from 0, the version with the default settings."
+          description: Counts from 0, the version with the default settings.
         sha256:
           type: string
           description: The SHA-256 hash of the canonical settings.
         settings:
-          $ref: "#/components/schemas/SpaceSettings"
+          $ref: '#/components/schemas/SpaceSettings'
         setBy:
           description: Who set them.
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
         proposalId:
           description: The proposal that changed them.
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
         setAt:
           anyOf:
-          - $ref: "#/components/schemas/Instant"
-          - type: "null"
+          - $ref: '#/components/schemas/Instant'
+          - type: 'null'
     SpaceStatus:
       type: string
       enum:
@@ -2535,11 +2553,11 @@ components:
       - sentence
       properties:
         about:
-          $ref: "#/components/schemas/Topic"
+          $ref: '#/components/schemas/Topic'
         sentence:
           type: string
           examples:
-          - "People ask to join, and an owner or admin admits them."
+          - People ask to join, and an owner or admin admits them.
     SpaceTemplateView:
       type: object
       required:
@@ -2552,7 +2570,7 @@ components:
       - choices
       properties:
         id:
-          $ref: "#/components/schemas/SpaceTemplate"
+          $ref: '#/components/schemas/SpaceTemplate'
           type: string
           description: Send it as template when you create a space.
         name:
@@ -2564,7 +2582,7 @@ components:
           examples:
           - A club or society whose members have one vote each.
         joining:
-          $ref: "#/components/schemas/Joining"
+          $ref: '#/components/schemas/Joining'
         durationSeconds:
           type: integer
           format: int64
@@ -2577,7 +2595,7 @@ components:
         choices:
           type: array
           items:
-            $ref: "#/components/schemas/SpaceTemplateChoice"
+            $ref: '#/components/schemas/SpaceTemplateChoice'
           description: Each choice in a sentence.
     SpaceTemplates:
       type: object
@@ -2587,7 +2605,7 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/SpaceTemplateView"
+            $ref: '#/components/schemas/SpaceTemplateView'
     Suspension:
       type: object
       required:
@@ -2602,11 +2620,11 @@ components:
         suspendedBy:
           description: The operator; null for an internal request
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
         suspendedAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
     TimelockSettings:
       type: object
       required:
@@ -2634,7 +2652,7 @@ components:
           type: array
           uniqueItems: true
           items:
-            $ref: "#/components/schemas/Role"
+            $ref: '#/components/schemas/Role'
     TokenScope:
       type: string
       enum:
@@ -2659,13 +2677,13 @@ components:
           type: string
           minLength: 1
           examples:
-          - "492039"
+          - '492039'
           maxLength: 20
-          description: "Six digits, as the app shows"
+          description: Six digits, as the app shows
     UUID:
       type: string
       format: uuid
-      pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+      pattern: '[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}'
     UsedLink:
       type: object
       required:
@@ -2673,13 +2691,13 @@ components:
       - subjectId
       properties:
         kind:
-          $ref: "#/components/schemas/LinkKind"
+          $ref: '#/components/schemas/LinkKind'
         subjectId:
-          description: "What it was about, such as an invitation"
+          description: What it was about, such as an invitation
           anyOf:
-          - $ref: "#/components/schemas/UUID"
+          - $ref: '#/components/schemas/UUID'
             type: string
-          - type: "null"
+          - type: 'null'
     Visibility:
       type: string
       enum:
@@ -2692,17 +2710,17 @@ components:
         durationSeconds:
           type:
           - integer
-          - "null"
+          - 'null'
           format: int64
           examples:
           - 604800
-          description: "How long a vote lasts, if its author chooses nothing else."
+          description: How long a vote lasts, if its author chooses nothing else.
           maximum: 31622400
           minimum: 1
         timeZone:
           type:
           - string
-          - "null"
+          - 'null'
           examples:
           - Europe/Zurich
           description: The time zone in which the ends of votes are chosen and shown.
@@ -2715,9 +2733,9 @@ components:
       - unchanged
       properties:
         spaceId:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
         effectiveAt:
-          $ref: "#/components/schemas/Instant"
+          $ref: '#/components/schemas/Instant'
           type: string
           description: Since when the weights count
         changed:
@@ -2735,7 +2753,7 @@ components:
       type: object
       required:
       - weight
-      description: "Exactly one of userId, handle and email"
+      description: Exactly one of userId, handle and email
       properties:
         userId:
           type: string
@@ -2748,7 +2766,7 @@ components:
         weight:
           type: string
           examples:
-          - "250"
+          - '250'
     WeightSource:
       type: string
       enum:
@@ -2777,7 +2795,7 @@ components:
       properties:
         type:
           type: string
-          description: "urn:rechain-dao:problem: and the code"
+          description: 'urn:rechain-dao:problem: and the code'
         title:
           type: string
           description: The same for every occurrence
@@ -2786,7 +2804,7 @@ components:
           description: The HTTP status
         detail:
           type: string
-          description: "What is wrong with this request, for people"
+          description: What is wrong with this request, for people
         code:
           type: string
           enum:
@@ -2797,6 +2815,7 @@ components:
           - email-taken
           - execution-reused
           - forbidden
+          - full-sign-in-required
           - gateway-timeout
           - handle-taken
           - headers-too-large
@@ -2804,6 +2823,7 @@ components:
           - identity-not-proved
           - identity-taken
           - internal-error
+          - invalid-code
           - invalid-credentials
           - invalid-passkey
           - invalid-program-token
@@ -2824,6 +2844,7 @@ components:
           - operator-by-configuration
           - passkey-taken
           - passkeys-unavailable
+          - password-exists
           - payload-too-large
           - precondition-failed
           - precondition-required
@@ -2849,7 +2870,7 @@ components:
           - user-banned
           - user-is-operator
           - wrong-password
-          description: "The stable code of the error, for programs"
+          description: The stable code of the error, for programs
         traceId:
           type: string
           description: Finds the request in the logs
@@ -2865,14 +2886,166 @@ components:
             properties:
               field:
                 type: string
-                description: "Where: a field, a parameter, a header, a line"
+                description: 'Where: a field, a parameter, a header, a line'
               rule:
                 type: string
                 description: The stable name of the rule
               message:
                 type: string
-                description: "What is wrong, for people"
+                description: What is wrong, for people
           description: The rules that the request breaks
+    BallotAccess:
+      type: object
+      required:
+      - accessToken
+      - tokenType
+      - expiresIn
+      - voter
+      - space
+      properties:
+        accessToken:
+          type: string
+          description: Reads this proposal and casts a ballot on it, and nothing else
+        tokenType:
+          type: string
+          examples:
+          - Bearer
+        expiresIn:
+          type: integer
+          format: int64
+          examples:
+          - 600
+          description: Seconds
+        voter:
+          $ref: '#/components/schemas/LinkVoter'
+        space:
+          $ref: '#/components/schemas/LinkSpace'
+    BallotLinkRequest:
+      type: object
+      required:
+      - proposalId
+      - token
+      properties:
+        proposalId:
+          $ref: '#/components/schemas/UUID'
+        token:
+          type: string
+          examples:
+          - the-token-from-the-mail
+          maxLength: 100
+          description: 'What follows the # in the link'
+    CodeSignInRequest:
+      type: object
+      required:
+      - email
+      - code
+      properties:
+        email:
+          type: string
+          examples:
+          - ada@example.org
+          maxLength: 254
+        code:
+          type: string
+          examples:
+          - 1234 5678
+          maxLength: 32
+          description: Eight digits; other characters are ignored
+    FirstPasswordRequest:
+      type: object
+      required:
+      - newPassword
+      properties:
+        newPassword:
+          type: string
+          minLength: 15
+          examples:
+          - notes upon the memoir by Menabrea
+          maxLength: 128
+    LinkSignInRequest:
+      type: object
+      required:
+      - token
+      description: GET /links/{token} names in signInFields what has to be sent beside
+        the token.
+      properties:
+        token:
+          type: string
+          examples:
+          - the-token-from-the-mail
+          maxLength: 100
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+          description: For a new account; by default the name in the invitation
+        password:
+          type: string
+          minLength: 15
+          examples:
+          - notes upon the memoir by Menabrea
+          maxLength: 128
+          description: For a new account
+        locale:
+          type: string
+          examples:
+          - en-GB
+          description: For a new account; by default the language of the invitation
+    LinkSpace:
+      type: object
+      required:
+      - name
+      - visibility
+      properties:
+        name:
+          type: string
+          examples:
+          - Friends of Analytical Engines
+        visibility:
+          $ref: '#/components/schemas/Visibility'
+    LinkVoter:
+      type: object
+      required:
+      - id
+      - displayName
+      - locale
+      properties:
+        id:
+          $ref: '#/components/schemas/UUID'
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        locale:
+          type:
+          - string
+          - 'null'
+          examples:
+          - en-GB
+    MailSignInOffer:
+      type: object
+      required:
+      - offered
+      properties:
+        offered:
+          type: boolean
+    PasswordState:
+      type: object
+      required:
+      - exists
+      properties:
+        exists:
+          type: boolean
+    SignInMailRequest:
+      type: object
+      required:
+      - email
+      properties:
+        email:
+          type: string
+          examples:
+          - ada@example.org
+          maxLength: 254
   securitySchemes:
     accessToken:
       description: The access token of a sign-in
@@ -2900,20 +3073,20 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: The key set
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/JsonWebKeySet"
-        "304":
+                $ref: '#/components/schemas/JsonWebKeySet'
+        '304':
           description: Not changed since the version in If-None-Match
-        "503":
-          description: "unavailable: there are no keys yet"
+        '503':
+          description: 'unavailable: there are no keys yet'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unavailable:
                   value:
@@ -2923,12 +3096,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -2943,7 +3116,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/change-password:
     post:
       summary: Change my password
@@ -2954,17 +3127,17 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ChangePasswordRequest"
+              $ref: '#/components/schemas/ChangePasswordRequest'
         required: true
       responses:
-        "204":
+        '204':
           description: Changed
-        "400":
-          description: "malformed-request: the new password cannot be used"
+        '400':
+          description: 'malformed-request: the new password cannot be used'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -2974,12 +3147,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -2989,12 +3162,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 wrong-password:
                   value:
@@ -3004,12 +3177,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many failures, or overload"
+        '429':
+          description: 'too-many-requests: too many failures, or overload'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -3019,12 +3192,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -3034,12 +3207,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -3054,32 +3227,32 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/confirm-password:
     post:
       summary: Enter my password again
-      description: "For the next ten minutes, I can change my passkeys, authenticator\
-        \ app and recovery codes in this session. A new session can do so for its\
-        \ first ten minutes."
+      description: For the next ten minutes, I can change my passkeys, authenticator
+        app and recovery codes in this session. A new session can do so for its first
+        ten minutes.
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ConfirmPasswordRequest"
+              $ref: '#/components/schemas/ConfirmPasswordRequest'
         required: true
       responses:
-        "204":
+        '204':
           description: The password is right
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3089,12 +3262,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -3104,12 +3277,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 wrong-password:
                   value:
@@ -3119,12 +3292,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many failures, or overload"
+        '429':
+          description: 'too-many-requests: too many failures, or overload'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -3134,12 +3307,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -3149,12 +3322,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -3169,32 +3342,32 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/forgot-password:
     post:
       summary: Send me a link to choose a new password
-      description: "The response is the same whether the address has an account or\
-        \ not. Only an account that has confirmed the address gets a mail. If yours\
-        \ has not, register again with the address."
+      description: The response is the same whether the address has an account or
+        not. Only an account that has confirmed the address gets a mail. If yours
+        has not, register again with the address.
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ForgotPasswordRequest"
+              $ref: '#/components/schemas/ForgotPasswordRequest'
         required: true
       responses:
-        "202":
+        '202':
           description: Accepted
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3204,12 +3377,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many mails were asked for"
+        '429':
+          description: 'too-many-requests: too many mails were asked for'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -3219,12 +3392,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -3234,12 +3407,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -3254,16 +3427,16 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/login:
     post:
       summary: Sign in
-      description: "The response has the access token. The refresh token comes in\
-        \ an HttpOnly cookie. Another cookie marks the device as known. A sign-in\
-        \ from an unknown device is told to the holder by mail. If the account has\
-        \ a second factor, the answer is 401 with the code second-factor-required.\
-        \ It has a ticket, the methods that the account can use, and passkeyOptions\
-        \ if it has passkeys. Go on at /auth/login/second-factor."
+      description: The response has the access token. The refresh token comes in an
+        HttpOnly cookie. Another cookie marks the device as known. A sign-in from
+        an unknown device is told to the holder by mail. If the account has a second
+        factor, the answer is 401 with the code second-factor-required. It has a ticket,
+        the methods that the account can use, and passkeyOptions if it has passkeys.
+        Go on at /auth/login/second-factor.
       tags:
       - auth
       requestBody:
@@ -3281,21 +3454,21 @@ paths:
                   email: charles@example.org
                   password: tea with the difference engine
             schema:
-              $ref: "#/components/schemas/LoginRequest"
+              $ref: '#/components/schemas/LoginRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SignedIn"
-        "400":
+                $ref: '#/components/schemas/SignedIn'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3305,13 +3478,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
-          description: "invalid-credentials: unknown address or wrong password. second-factor-required:\
-            \ the password is right, but not enough"
+        '401':
+          description: 'invalid-credentials: unknown address or wrong password. second-factor-required:
+            the password is right, but not enough'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invalid-credentials:
                   value:
@@ -3329,13 +3502,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: second-factor-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "account-suspended, with the reason. Only told after the right\
-            \ password"
+        '403':
+          description: account-suspended, with the reason. Only told after the right
+            password
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 account-suspended:
                   value:
@@ -3345,12 +3518,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: account-suspended
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many failures, or overload"
+        '429':
+          description: 'too-many-requests: too many failures, or overload'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -3360,12 +3533,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -3375,12 +3548,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -3395,34 +3568,34 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/login/passkey:
     post:
       summary: Sign in with a passkey
-      description: "Send what toJSON() of the PublicKeyCredential gives. The response\
-        \ is the same as after a sign-in by password. There is no second factor, because\
-        \ the device has verified its holder."
+      description: Send what toJSON() of the PublicKeyCredential gives. The response
+        is the same as after a sign-in by password. There is no second factor, because
+        the device has verified its holder.
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AuthenticationResponseJSON"
+              $ref: '#/components/schemas/AuthenticationResponseJSON'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SignedIn"
-        "400":
+                $ref: '#/components/schemas/SignedIn'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3432,12 +3605,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: invalid-passkey
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invalid-passkey:
                   value:
@@ -3447,12 +3620,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: invalid-passkey
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: account-suspended
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 account-suspended:
                   value:
@@ -3462,12 +3635,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: account-suspended
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -3477,12 +3650,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -3497,28 +3670,28 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/login/passkey/options:
     post:
       summary: Begin to sign in with a passkey
-      description: "Pass the response to PublicKeyCredential.parseRequestOptionsFromJSON,\
-        \ and its result to navigator.credentials.get. The challenge works once, for\
-        \ ten minutes. The response is the same for everyone but for the challenge."
+      description: Pass the response to PublicKeyCredential.parseRequestOptionsFromJSON,
+        and its result to navigator.credentials.get. The challenge works once, for
+        ten minutes. The response is the same for everyone but for the challenge.
       tags:
       - auth
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PublicKeyCredentialRequestOptionsJSON"
-        "409":
+                $ref: '#/components/schemas/PublicKeyCredentialRequestOptionsJSON'
+        '409':
           description: passkeys-unavailable
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 passkeys-unavailable:
                   value:
@@ -3528,12 +3701,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: passkeys-unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3548,33 +3721,33 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/login/second-factor:
     post:
       summary: Complete a sign-in with a second factor
-      description: "Begin at /auth/login. Its ticket works once, for ten minutes.\
-        \ The response is the same as there without a second factor."
+      description: Begin at /auth/login. Its ticket works once, for ten minutes. The
+        response is the same as there without a second factor.
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/SecondFactorRequest"
+              $ref: '#/components/schemas/SecondFactorRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SignedIn"
-        "400":
+                $ref: '#/components/schemas/SignedIn'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3584,13 +3757,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
-          description: "invalid-second-factor: try again with the same ticket. sign-in-expired:\
-            \ begin with the password again"
+        '401':
+          description: 'invalid-second-factor: try again with the same ticket. sign-in-expired:
+            begin with the password again'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invalid-second-factor:
                   value:
@@ -3608,12 +3781,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: sign-in-expired
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many failures, or overload"
+        '429':
+          description: 'too-many-requests: too many failures, or overload'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -3623,12 +3796,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -3638,12 +3811,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -3658,12 +3831,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/logout:
     post:
       summary: Sign out
-      description: "Ends the session of the access token, if the token is still valid,\
-        \ and the session of the cookie. Can be repeated."
+      description: Ends the session of the access token, if the token is still valid,
+        and the session of the cookie. Can be repeated.
       tags:
       - auth
       parameters:
@@ -3672,14 +3845,14 @@ paths:
         in: header
         name: X-Requested-With
       responses:
-        "204":
+        '204':
           description: Signed out
-        "403":
-          description: "forbidden: the request comes from another site"
+        '403':
+          description: 'forbidden: the request comes from another site'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -3689,12 +3862,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3709,22 +3882,23 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/logout-everywhere:
     post:
       summary: Sign out everywhere
-      description: "Ends all my sessions, also this one."
+      description: Ends all my sessions, also this one, and the links in mails by
+        which I can sign in or vote.
       tags:
       - auth
       responses:
-        "204":
+        '204':
           description: Signed out
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -3734,12 +3908,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -3749,12 +3923,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3769,27 +3943,27 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/oidc:
     get:
-      summary: "Whether I can sign in with a provider, and its name"
+      summary: Whether I can sign in with a provider, and its name
       tags:
       - auth
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/ProviderOffer"
-        "400":
+                $ref: '#/components/schemas/ProviderOffer'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3804,28 +3978,28 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/oidc/begin:
     post:
       summary: Begin to sign in with the provider
-      description: "The response has the address where you sign in, and a cookie that\
-        \ ties it to your browser for ten minutes. The provider then sends you back\
-        \ to /sign-in/callback with a code and a state. Finish with them and the cookie."
+      description: The response has the address where you sign in, and a cookie that
+        ties it to your browser for ten minutes. The provider then sends you back
+        to /sign-in/callback with a code and a state. Finish with them and the cookie.
       tags:
       - auth
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/BegunSignIn"
-        "404":
-          description: "not-found: there is no provider"
+                $ref: '#/components/schemas/BegunSignIn'
+        '404':
+          description: 'not-found: there is no provider'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -3835,12 +4009,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "503":
-          description: "unavailable: the provider does not answer"
+        '503':
+          description: 'unavailable: the provider does not answer'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unavailable:
                   value:
@@ -3850,12 +4024,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3870,34 +4044,34 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/oidc/finish:
     post:
       summary: Finish to sign in with the provider
-      description: "The response is that of /auth/login. The first sign-in creates\
-        \ an account, unless an account has confirmed the address that the provider\
-        \ names. In that case, sign in to it, and add the identity at /users/me/identities."
+      description: The response is that of /auth/login. The first sign-in creates
+        an account, unless an account has confirmed the address that the provider
+        names. In that case, sign in to it, and add the identity at /users/me/identities.
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/FinishSignInRequest"
+              $ref: '#/components/schemas/FinishSignInRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SignedIn"
-        "400":
+                $ref: '#/components/schemas/SignedIn'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -3907,12 +4081,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
-          description: "identity-not-proved: the provider refuses the code"
+        '401':
+          description: 'identity-not-proved: the provider refuses the code'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 identity-not-proved:
                   value:
@@ -3922,12 +4096,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: identity-not-proved
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: account-suspended
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 account-suspended:
                   value:
@@ -3937,12 +4111,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: account-suspended
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: there is no provider"
+        '404':
+          description: 'not-found: there is no provider'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -3952,12 +4126,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "email-taken: an account has confirmed your address"
+        '409':
+          description: 'email-taken: an account has confirmed your address'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 email-taken:
                   value:
@@ -3967,29 +4141,29 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: email-taken
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "410":
-          description: "sign-in-closed: it was finished, has expired or began in another\
-            \ browser"
+        '410':
+          description: 'sign-in-closed: it was finished, has expired or began in another
+            browser'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 sign-in-closed:
                   value:
                     type: urn:rechain-dao:problem:sign-in-closed
-                    title: "The sign-in was finished, has expired or began in another\
-                      \ browser"
+                    title: The sign-in was finished, has expired or began in another
+                      browser
                     status: 410
                     detail: Explains what is wrong with this request.
                     code: sign-in-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "503":
-          description: "unavailable: the provider does not answer"
+        '503':
+          description: 'unavailable: the provider does not answer'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unavailable:
                   value:
@@ -3999,12 +4173,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -4014,12 +4188,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -4034,28 +4208,28 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/passkey-options:
     post:
       summary: Begin to register a passkey
-      description: "Pass the response to PublicKeyCredential.parseCreationOptionsFromJSON,\
-        \ and its result to navigator.credentials.create. The challenge works once,\
-        \ for ten minutes."
+      description: Pass the response to PublicKeyCredential.parseCreationOptionsFromJSON,
+        and its result to navigator.credentials.create. The challenge works once,
+        for ten minutes.
       tags:
       - auth
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PublicKeyCredentialCreationOptionsJSON"
-        "401":
+                $ref: '#/components/schemas/PublicKeyCredentialCreationOptionsJSON'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -4065,12 +4239,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 recent-sign-in-required:
                   value:
@@ -4080,12 +4254,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
+        '409':
           description: passkeys-unavailable
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 passkeys-unavailable:
                   value:
@@ -4095,12 +4269,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: passkeys-unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4115,27 +4289,27 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/passkeys:
     get:
-      summary: "My passkeys, newest first"
+      summary: My passkeys, newest first
       tags:
       - auth
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Passkeys"
-        "401":
+                $ref: '#/components/schemas/Passkeys'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -4145,12 +4319,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -4160,12 +4334,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4180,36 +4354,36 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     post:
       summary: Register a passkey
-      description: "The credential is what toJSON() of the new PublicKeyCredential\
-        \ gives. I can sign in with the passkey alone. From now on, signing in by\
-        \ password needs a second factor. The response has recovery codes if I have\
-        \ none left. If the request is sent again, it has none."
+      description: The credential is what toJSON() of the new PublicKeyCredential
+        gives. I can sign in with the passkey alone. From now on, signing in by password
+        needs a second factor. The response has recovery codes if I have none left.
+        If the request is sent again, it has none.
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AddPasskeyRequest"
+              $ref: '#/components/schemas/AddPasskeyRequest'
         required: true
       responses:
-        "201":
+        '201':
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/NewPasskey"
-        "400":
-          description: "malformed-request: also if the passkey was not created for\
-            \ /auth/passkey-options"
+                $ref: '#/components/schemas/NewPasskey'
+        '400':
+          description: 'malformed-request: also if the passkey was not created for
+            /auth/passkey-options'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4219,12 +4393,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -4234,12 +4408,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "passkey-taken, too-many-passkeys, passkeys-unavailable"
+        '409':
+          description: passkey-taken, too-many-passkeys, passkeys-unavailable
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 passkey-taken:
                   value:
@@ -4265,12 +4439,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: passkeys-unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: hashing is overloaded"
+        '429':
+          description: 'too-many-requests: hashing is overloaded'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -4280,12 +4454,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -4295,12 +4469,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -4310,12 +4484,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -4330,7 +4504,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/passkeys/{id}:
@@ -4343,26 +4517,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/RenamePasskeyRequest"
+              $ref: '#/components/schemas/RenamePasskeyRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Passkey"
-        "400":
+                $ref: '#/components/schemas/Passkey'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4372,12 +4546,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -4387,12 +4561,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no passkey of mine"
+        '404':
+          description: 'not-found: no passkey of mine'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -4402,12 +4576,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -4417,12 +4591,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -4432,12 +4606,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -4452,7 +4626,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     delete:
@@ -4464,16 +4638,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Removed
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -4483,12 +4657,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 recent-sign-in-required:
                   value:
@@ -4498,12 +4672,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no passkey of mine"
+        '404':
+          description: 'not-found: no passkey of mine'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -4513,12 +4687,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "last-sign-in-method: you could not sign in any more"
+        '409':
+          description: 'last-sign-in-method: you could not sign in any more'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 last-sign-in-method:
                   value:
@@ -4528,12 +4702,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-sign-in-method
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4548,15 +4722,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/refresh:
     post:
       summary: Get the next access token
-      description: "Exchanges the refresh token of the cookie for the next one. A\
-        \ token can be used once. A second use ends the session, unless the same client\
-        \ sends it right after the first."
+      description: Exchanges the refresh token of the cookie for the next one. A token
+        can be used once. A second use ends the session, unless the same client sends
+        it right after the first.
       tags:
       - auth
       parameters:
@@ -4565,18 +4739,18 @@ paths:
         in: header
         name: X-Requested-With
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SignedIn"
-        "401":
+                $ref: '#/components/schemas/SignedIn'
+        '401':
           description: invalid-refresh-token
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invalid-refresh-token:
                   value:
@@ -4586,12 +4760,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: invalid-refresh-token
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: the request comes from another site"
+        '403':
+          description: 'forbidden: the request comes from another site'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -4601,12 +4775,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4621,14 +4795,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/register:
     post:
       summary: Register
-      description: "Safe to repeat with the same Idempotency-Key. You get a mail with\
-        \ a link that confirms your address. If another account holds the address\
-        \ without having confirmed it, you get the address by confirming it; until\
-        \ then, sign in by your handle."
+      description: Safe to repeat with the same Idempotency-Key. You get a mail with
+        a link that confirms your address. If another account holds the address without
+        having confirmed it, you get the address by confirming it; until then, sign
+        in by your handle.
       tags:
       - auth
       parameters:
@@ -4640,20 +4814,20 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/RegisterRequest"
+              $ref: '#/components/schemas/RegisterRequest'
         required: true
       responses:
-        "201":
+        '201':
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Account"
-        "400":
+                $ref: '#/components/schemas/Account'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4663,12 +4837,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "email-taken, handle-taken"
+        '409':
+          description: email-taken, handle-taken
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 email-taken:
                   value:
@@ -4686,12 +4860,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: handle-taken
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "422":
+        '422':
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 idempotency-key-reused:
                   value:
@@ -4701,12 +4875,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: hashing is overloaded"
+        '429':
+          description: 'too-many-requests: hashing is overloaded'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -4716,12 +4890,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -4731,12 +4905,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -4751,27 +4925,27 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/auth/second-factors:
     get:
       summary: My second factors
-      description: "With a passkey or an authenticator app, signing in by password\
-        \ needs a second factor."
+      description: With a passkey or an authenticator app, signing in by password
+        needs a second factor.
       tags:
       - auth
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SecondFactors"
-        "401":
+                $ref: '#/components/schemas/SecondFactors'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -4781,12 +4955,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -4796,12 +4970,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4816,7 +4990,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/second-factors/authenticator-app:
@@ -4825,14 +4999,14 @@ paths:
       tags:
       - auth
       responses:
-        "204":
+        '204':
           description: Removed
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -4842,12 +5016,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 recent-sign-in-required:
                   value:
@@ -4857,12 +5031,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: I have none"
+        '404':
+          description: 'not-found: I have none'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -4872,12 +5046,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4892,7 +5066,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     post:
@@ -4902,18 +5076,18 @@ paths:
       tags:
       - auth
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/NewAuthenticatorApp"
-        "401":
+                $ref: '#/components/schemas/NewAuthenticatorApp'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -4923,12 +5097,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 recent-sign-in-required:
                   value:
@@ -4938,12 +5112,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4958,37 +5132,37 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/second-factors/authenticator-app/confirmation:
     post:
       summary: Confirm a new authenticator app
-      description: "From now on, signing in by password needs a second factor. The\
-        \ app replaces the one that you had. The response has recovery codes if you\
-        \ have none left. Sending the same code again changes nothing, and shows no\
-        \ recovery codes; get new ones if you have not seen them."
+      description: From now on, signing in by password needs a second factor. The
+        app replaces the one that you had. The response has recovery codes if you
+        have none left. Sending the same code again changes nothing, and shows no
+        recovery codes; get new ones if you have not seen them.
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/TotpCodeRequest"
+              $ref: '#/components/schemas/TotpCodeRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/RecoveryCodes"
-        "400":
-          description: "malformed-request: the code is wrong, or it took too long"
+                $ref: '#/components/schemas/RecoveryCodes'
+        '400':
+          description: 'malformed-request: the code is wrong, or it took too long'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -4998,12 +5172,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -5013,12 +5187,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: hashing is overloaded"
+        '429':
+          description: 'too-many-requests: hashing is overloaded'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -5028,12 +5202,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -5043,12 +5217,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -5058,12 +5232,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -5078,30 +5252,30 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/second-factors/recovery-codes:
     post:
       summary: Get new recovery codes
-      description: "Ten codes, each of which works once in place of a passkey or an\
-        \ authenticator app. They are shown only in this response. The old ones stop\
-        \ working."
+      description: Ten codes, each of which works once in place of a passkey or an
+        authenticator app. They are shown only in this response. The old ones stop
+        working.
       tags:
       - auth
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/RecoveryCodes"
-        "401":
+                $ref: '#/components/schemas/RecoveryCodes'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -5111,12 +5285,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 recent-sign-in-required:
                   value:
@@ -5126,12 +5300,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
+        '409':
           description: no-second-factor
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 no-second-factor:
                   value:
@@ -5141,12 +5315,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: no-second-factor
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: hashing is overloaded"
+        '429':
+          description: 'too-many-requests: hashing is overloaded'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -5156,12 +5330,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5176,12 +5350,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/sessions:
     get:
-      summary: "My open sessions, newest first"
+      summary: My open sessions, newest first
       tags:
       - auth
       parameters:
@@ -5195,18 +5369,18 @@ paths:
           type: integer
           format: int32
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageSessionView"
-        "400":
+                $ref: '#/components/schemas/PageSessionView'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5216,12 +5390,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -5231,12 +5405,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -5251,7 +5425,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     delete:
@@ -5259,14 +5433,14 @@ paths:
       tags:
       - auth
       responses:
-        "204":
+        '204':
           description: Ended
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -5276,12 +5450,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -5291,12 +5465,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5311,7 +5485,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/sessions/{id}:
@@ -5324,16 +5498,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Ended
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -5343,12 +5517,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no open session of mine"
+        '404':
+          description: 'not-found: no open session of mine'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -5358,12 +5532,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -5373,12 +5547,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5393,35 +5567,35 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/auth/token:
     post:
       summary: Get an access token for a program
-      description: "Send it as Authorization: Bearer. When it has expired, come back\
-        \ for the next one."
+      description: 'Send it as Authorization: Bearer. When it has expired, come back
+        for the next one.'
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ProgramTokenRequest"
+              $ref: '#/components/schemas/ProgramTokenRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/ProgramAccess"
-        "400":
+                $ref: '#/components/schemas/ProgramAccess'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5431,27 +5605,27 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: invalid-program-token
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invalid-program-token:
                   value:
                     type: urn:rechain-dao:problem:invalid-program-token
-                    title: "The token is unknown, has expired or was revoked"
+                    title: The token is unknown, has expired or was revoked
                     status: 401
                     detail: Explains what is wrong with this request.
                     code: invalid-program-token
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -5461,12 +5635,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -5481,7 +5655,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/invitation-links/{token}:
     get:
       summary: What an open link is for
@@ -5495,18 +5669,18 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/OwnInvitation"
-        "404":
-          description: "not-found: no link that can still be used"
+                $ref: '#/components/schemas/OwnInvitation'
+        '404':
+          description: 'not-found: no link that can still be used'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -5516,12 +5690,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5536,12 +5710,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
     post:
       summary: Join a space by an open link
-      description: "Also takes the token of a link from a mail, and joins with the\
-        \ account that I am signed in to. People who were removed from the space need\
-        \ an invitation of their own."
+      description: Also takes the token of a link from a mail, and joins with the
+        account that I am signed in to. People who were removed from the space need
+        an invitation of their own.
       tags:
       - invitations
       parameters:
@@ -5551,24 +5725,24 @@ paths:
         schema:
           type: string
       responses:
-        "201":
+        '201':
           description: Joined
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "200":
+                $ref: '#/components/schemas/Member'
+        '200':
           description: I was a member already
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "401":
+                $ref: '#/components/schemas/Member'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -5578,12 +5752,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -5593,13 +5767,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "invitation-closed, joining-by-invitation, user-banned, space-closed,\
-            \ space-limit-reached"
+        '409':
+          description: invitation-closed, joining-by-invitation, user-banned, space-closed,
+            space-limit-reached
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invitation-closed:
                   value:
@@ -5641,12 +5815,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -5656,12 +5830,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5676,7 +5850,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/links/{token}:
@@ -5695,21 +5869,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/LinkAnswers"
+              $ref: '#/components/schemas/LinkAnswers'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/UsedLink"
-        "400":
-          description: "malformed-request: the new password cannot be used"
+                $ref: '#/components/schemas/UsedLink'
+        '400':
+          description: 'malformed-request: the new password cannot be used'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5719,12 +5893,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -5734,12 +5908,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "email-taken: another account has confirmed the address meanwhile"
+        '409':
+          description: 'email-taken: another account has confirmed the address meanwhile'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 email-taken:
                   value:
@@ -5749,27 +5923,27 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: email-taken
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "410":
-          description: link-closed
+        '410':
+          description: link-closed, with state and kind
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 link-closed:
                   value:
                     type: urn:rechain-dao:problem:link-closed
-                    title: "The link was used before, has expired or was withdrawn"
+                    title: The link was used before, has expired or was withdrawn
                     status: 410
                     detail: Explains what is wrong with this request.
                     code: link-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: hashing is overloaded"
+        '429':
+          description: 'too-many-requests: hashing is overloaded'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -5779,12 +5953,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -5794,12 +5968,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -5814,7 +5988,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
     get:
       summary: What a link from a mail is for
       description: This changes nothing.
@@ -5827,18 +6001,18 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Link"
-        "404":
+                $ref: '#/components/schemas/Link'
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -5848,27 +6022,27 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "410":
-          description: link-closed
+        '410':
+          description: link-closed, with state and kind
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 link-closed:
                   value:
                     type: urn:rechain-dao:problem:link-closed
-                    title: "The link was used before, has expired or was withdrawn"
+                    title: The link was used before, has expired or was withdrawn
                     status: 410
                     detail: Explains what is wrong with this request.
                     code: link-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5883,11 +6057,11 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/operator/accounts:
     get:
-      summary: "The accounts of the platform, newest first"
-      description: "For operators. Without a filter, all accounts."
+      summary: The accounts of the platform, newest first
+      description: For operators. Without a filter, all accounts.
       tags:
       - operators
       parameters:
@@ -5901,7 +6075,7 @@ paths:
         in: query
         schema:
           type: string
-      - description: "The whole handle, in any case"
+      - description: The whole handle, in any case
         example: ada
         name: handle
         in: query
@@ -5910,29 +6084,29 @@ paths:
       - name: id
         in: query
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       - name: limit
         in: query
         schema:
           type: integer
           format: int32
       - schema:
-          $ref: "#/components/schemas/AccountStatus"
+          $ref: '#/components/schemas/AccountStatus'
         name: status
         in: query
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PagePlatformAccount"
-        "400":
+                $ref: '#/components/schemas/PagePlatformAccount'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -5942,12 +6116,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -5957,12 +6131,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -5977,16 +6151,16 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/operator/accounts/{userId}/suspension:
     put:
       summary: Suspend an account
-      description: "For operators. The person is signed out everywhere within seconds,\
-        \ and their programs lose their access. The reason is told by mail, and to\
-        \ who signs in with the right password. Suspending the account again changes\
-        \ nothing; the first reason stays."
+      description: For operators. The person is signed out everywhere within seconds,
+        and their programs lose their access. The reason is told by mail, and to who
+        signs in with the right password. Suspending the account again changes nothing;
+        the first reason stays.
       tags:
       - operators
       parameters:
@@ -5994,26 +6168,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ReasonRequest"
+              $ref: '#/components/schemas/ReasonRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: Suspended
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PlatformAccount"
-        "400":
+                $ref: '#/components/schemas/PlatformAccount'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6023,12 +6197,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6038,12 +6212,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6053,12 +6227,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: there is no such account, or it was closed"
+        '404':
+          description: 'not-found: there is no such account, or it was closed'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -6068,12 +6242,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "user-is-operator: dismiss the operator first"
+        '409':
+          description: 'user-is-operator: dismiss the operator first'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 user-is-operator:
                   value:
@@ -6083,12 +6257,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: user-is-operator
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -6098,12 +6272,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -6118,14 +6292,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     delete:
       summary: Restore a suspended account
-      description: "For operators. The person can sign in again, and is still a member\
-        \ of their spaces. They have to create new tokens for their programs. Restoring\
-        \ the account again changes nothing."
+      description: For operators. The person can sign in again, and is still a member
+        of their spaces. They have to create new tokens for their programs. Restoring
+        the account again changes nothing.
       tags:
       - operators
       parameters:
@@ -6133,20 +6307,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "200":
+        '200':
           description: Restored
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PlatformAccount"
-        "401":
+                $ref: '#/components/schemas/PlatformAccount'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6156,12 +6330,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6171,12 +6345,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: there is no such account, or it was closed"
+        '404':
+          description: 'not-found: there is no such account, or it was closed'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -6186,12 +6360,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6206,14 +6380,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/operator/audit-log:
     get:
-      summary: "What operators did, and who got which role in a space, newest first"
-      description: "For operators. Entries are never changed, and deleted after 180\
-        \ days."
+      summary: What operators did, and who got which role in a space, newest first
+      description: For operators. Entries are never changed, and deleted after 180
+        days.
       tags:
       - operators
       parameters:
@@ -6221,19 +6395,19 @@ paths:
         name: actorId
         in: query
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       - name: cursor
         in: query
         schema:
           type: string
-      - description: "The earliest time, inclusive"
-        example: 2026-12-24T18:00:00Z
+      - description: The earliest time, inclusive
+        example: 2026-12-24 18:00:00+00:00
         name: from
         in: query
         schema:
           type: string
       - schema:
-          $ref: "#/components/schemas/AuditKind"
+          $ref: '#/components/schemas/AuditKind'
         name: kind
         in: query
       - name: limit
@@ -6245,9 +6419,9 @@ paths:
         name: spaceId
         in: query
         schema:
-          $ref: "#/components/schemas/UUID"
-      - description: "The latest time, exclusive"
-        example: 2026-12-25T18:00:00Z
+          $ref: '#/components/schemas/UUID'
+      - description: The latest time, exclusive
+        example: 2026-12-25 18:00:00+00:00
         name: until
         in: query
         schema:
@@ -6256,20 +6430,20 @@ paths:
         name: userId
         in: query
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageAuditEntry"
-        "400":
+                $ref: '#/components/schemas/PageAuditEntry'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6279,12 +6453,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6294,12 +6468,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6314,7 +6488,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/operator/operators:
@@ -6324,18 +6498,18 @@ paths:
       tags:
       - operators
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Operators"
-        "401":
+                $ref: '#/components/schemas/Operators'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6345,12 +6519,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6360,12 +6534,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6380,14 +6554,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/operator/operators/{userId}:
     delete:
       summary: Dismiss an operator
-      description: "For operators, who can also dismiss themselves. It takes effect\
-        \ at once. Doing it again changes nothing."
+      description: For operators, who can also dismiss themselves. It takes effect
+        at once. Doing it again changes nothing.
       tags:
       - operators
       parameters:
@@ -6395,16 +6569,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Dismissed
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6414,12 +6588,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6429,13 +6603,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "last-operator: appoint another one first; operator-by-configuration:\
-            \ only a change of the configuration ends the role"
+        '409':
+          description: 'last-operator: appoint another one first; operator-by-configuration:
+            only a change of the configuration ends the role'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 last-operator:
                   value:
@@ -6453,12 +6627,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: operator-by-configuration
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6473,7 +6647,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     put:
@@ -6486,26 +6660,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "201":
+        '201':
           description: Appointed
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Operator"
-        "200":
+                $ref: '#/components/schemas/Operator'
+        '200':
           description: The person was an operator already
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Operator"
-        "401":
+                $ref: '#/components/schemas/Operator'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6515,12 +6689,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6530,12 +6704,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no active account has this id"
+        '404':
+          description: 'not-found: no active account has this id'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -6545,12 +6719,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "state-conflict: there are as many operators as there can be"
+        '409':
+          description: 'state-conflict: there are as many operators as there can be'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 state-conflict:
                   value:
@@ -6560,12 +6734,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6580,18 +6754,18 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/operator/spaces:
     get:
-      summary: "The spaces of the platform, newest first"
-      description: "For operators. Private spaces too, but nothing of what happens\
-        \ in them."
+      summary: The spaces of the platform, newest first
+      description: For operators. Private spaces too, but nothing of what happens
+        in them.
       tags:
       - operators
       parameters:
-      - description: "Only closed spaces, or only open ones"
+      - description: Only closed spaces, or only open ones
         name: closed
         in: query
         schema:
@@ -6611,18 +6785,18 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PagePlatformSpace"
-        "400":
+                $ref: '#/components/schemas/PagePlatformSpace'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6632,12 +6806,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6647,12 +6821,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6667,12 +6841,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}:
     get:
-      summary: "A space, also a private one"
+      summary: A space, also a private one
       description: For operators.
       tags:
       - operators
@@ -6681,20 +6855,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PlatformSpace"
-        "401":
+                $ref: '#/components/schemas/PlatformSpace'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6704,12 +6878,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6719,12 +6893,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -6734,12 +6908,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6754,7 +6928,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}/closure:
@@ -6768,20 +6942,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "200":
+        '200':
           description: Open
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PlatformSpace"
-        "401":
+                $ref: '#/components/schemas/PlatformSpace'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6791,12 +6965,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6806,12 +6980,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -6821,13 +6995,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "412":
-          description: "precondition-failed: an owner has changed the space just now.\
-            \ Try again"
+        '412':
+          description: 'precondition-failed: an owner has changed the space just now.
+            Try again'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-failed:
                   value:
@@ -6837,12 +7011,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6857,15 +7031,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     put:
       summary: Close a space
-      description: "For operators. The space can be read as before and shows the reason,\
-        \ but gets no new members, invitations, proposals and comments. Votes that\
-        \ were published before go on. Closing it again changes nothing; the first\
-        \ reason stays."
+      description: For operators. The space can be read as before and shows the reason,
+        but gets no new members, invitations, proposals and comments. Votes that were
+        published before go on. Closing it again changes nothing; the first reason
+        stays.
       tags:
       - operators
       parameters:
@@ -6873,26 +7047,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ReasonRequest"
+              $ref: '#/components/schemas/ReasonRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: Closed
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PlatformSpace"
-        "400":
+                $ref: '#/components/schemas/PlatformSpace'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -6902,12 +7076,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -6917,12 +7091,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -6932,12 +7106,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -6947,13 +7121,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "412":
-          description: "precondition-failed: an owner has changed the space just now.\
-            \ Try again"
+        '412':
+          description: 'precondition-failed: an owner has changed the space just now.
+            Try again'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-failed:
                   value:
@@ -6963,12 +7137,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -6978,12 +7152,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -6998,7 +7172,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}/limits:
@@ -7012,7 +7186,7 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       - name: If-Match
         in: header
         schema:
@@ -7021,21 +7195,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/LimitsRequest"
+              $ref: '#/components/schemas/LimitsRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SpaceLimits"
-        "400":
+                $ref: '#/components/schemas/SpaceLimits'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7045,12 +7219,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -7060,12 +7234,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -7075,12 +7249,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -7090,13 +7264,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "412":
-          description: "precondition-failed: the limits have changed since they were\
-            \ read"
+        '412':
+          description: 'precondition-failed: the limits have changed since they were
+            read'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-failed:
                   value:
@@ -7106,12 +7280,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "428":
-          description: "precondition-required: send If-Match"
+        '428':
+          description: 'precondition-required: send If-Match'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-required:
                   value:
@@ -7121,12 +7295,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -7136,12 +7310,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -7156,7 +7330,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     get:
@@ -7170,20 +7344,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SpaceLimits"
-        "401":
+                $ref: '#/components/schemas/SpaceLimits'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -7193,12 +7367,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not an operator"
+        '403':
+          description: 'forbidden: I am not an operator'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -7208,12 +7382,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -7223,12 +7397,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7243,7 +7417,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/space-templates:
@@ -7253,18 +7427,18 @@ paths:
       tags:
       - spaces
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SpaceTemplates"
-        "400":
+                $ref: '#/components/schemas/SpaceTemplates'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7279,11 +7453,11 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/spaces:
     get:
-      summary: "The public spaces, newest first"
-      description: "With q, only those whose name contains it."
+      summary: The public spaces, newest first
+      description: With q, only those whose name contains it.
       tags:
       - spaces
       parameters:
@@ -7306,20 +7480,20 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageSpaceView"
-        "304":
+                $ref: '#/components/schemas/PageSpaceView'
+        '304':
           description: Not changed since the version in If-None-Match
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7334,7 +7508,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
     post:
       summary: Create a space
       description: I become its owner with weight 1. A template chooses who may join
@@ -7350,20 +7524,20 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/CreateSpaceRequest"
+              $ref: '#/components/schemas/CreateSpaceRequest'
         required: true
       responses:
-        "201":
+        '201':
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Space"
-        "400":
+                $ref: '#/components/schemas/Space'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7373,12 +7547,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -7388,12 +7562,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
+        '409':
           description: slug-taken
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 slug-taken:
                   value:
@@ -7403,12 +7577,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: slug-taken
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "422":
+        '422':
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 idempotency-key-reused:
                   value:
@@ -7418,12 +7592,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -7433,12 +7607,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -7448,12 +7622,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -7468,7 +7642,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}:
@@ -7491,21 +7665,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/SpaceChange"
+              $ref: '#/components/schemas/SpaceChange'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Space"
-        "400":
+                $ref: '#/components/schemas/Space'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7515,12 +7689,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -7530,12 +7704,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -7545,12 +7719,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -7560,12 +7734,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "412":
-          description: "precondition-failed: the space has changed since it was read"
+        '412':
+          description: 'precondition-failed: the space has changed since it was read'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-failed:
                   value:
@@ -7575,12 +7749,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "428":
-          description: "precondition-required: send If-Match"
+        '428':
+          description: 'precondition-required: send If-Match'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-required:
                   value:
@@ -7590,12 +7764,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -7605,12 +7779,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -7625,7 +7799,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     get:
@@ -7644,20 +7818,20 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Space"
-        "304":
+                $ref: '#/components/schemas/Space'
+        '304':
           description: Not changed since the version in If-None-Match
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -7667,12 +7841,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7687,10 +7861,10 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/spaces/{idOrSlug}/bans:
     get:
-      summary: "Who is banned from a space, oldest first"
+      summary: Who is banned from a space, oldest first
       description: For owners and admins.
       tags:
       - spaces
@@ -7710,18 +7884,18 @@ paths:
           type: integer
           format: int32
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageBanView"
-        "400":
+                $ref: '#/components/schemas/PageBanView'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7731,12 +7905,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -7746,12 +7920,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -7761,12 +7935,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -7781,14 +7955,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     post:
       summary: Ban a person from a space
-      description: "For owners, and for admins if the person is no owner, admin or\
-        \ guardian. A member is removed. The person is told the reason, and cannot\
-        \ join, ask to join or be invited until the ban is lifted."
+      description: For owners, and for admins if the person is no owner, admin or
+        guardian. A member is removed. The person is told the reason, and cannot join,
+        ask to join or be invited until the ban is lifted.
       tags:
       - spaces
       parameters:
@@ -7801,27 +7975,27 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/BanRequest"
+              $ref: '#/components/schemas/BanRequest'
         required: true
       responses:
-        "201":
+        '201':
           description: Banned
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Ban"
-        "200":
+                $ref: '#/components/schemas/Ban'
+        '200':
           description: The person was banned already; the first reason stays
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Ban"
-        "400":
+                $ref: '#/components/schemas/Ban'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -7831,12 +8005,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -7846,12 +8020,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: my role does not allow this, or it is me"
+        '403':
+          description: 'forbidden: my role does not allow this, or it is me'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -7861,12 +8035,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such user"
+        '404':
+          description: 'not-found: no such space that I may see, or no such user'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -7876,12 +8050,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "last-owner: name another owner first"
+        '409':
+          description: 'last-owner: name another owner first'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 last-owner:
                   value:
@@ -7891,12 +8065,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-owner
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -7906,12 +8080,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -7926,14 +8100,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/bans/{userId}:
     delete:
       summary: Lift a ban
-      description: "For owners and admins. The person can be invited again, or ask\
-        \ to join. Lifting it again changes nothing."
+      description: For owners and admins. The person can be invited again, or ask
+        to join. Lifting it again changes nothing.
       tags:
       - spaces
       parameters:
@@ -7946,16 +8120,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Lifted
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -7965,12 +8139,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -7980,13 +8154,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such person\
-            \ in it"
+        '404':
+          description: 'not-found: no such space that I may see, or no such person
+            in it'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -7996,12 +8170,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -8016,7 +8190,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/delegates:
@@ -8042,25 +8216,25 @@ paths:
         name: proposalId
         in: query
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       - description: For proposals with this label
         name: topic
         in: query
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/DelegateList"
-        "400":
+                $ref: '#/components/schemas/DelegateList'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -8070,12 +8244,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -8090,14 +8264,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/spaces/{idOrSlug}/delegations:
     put:
       summary: Delegate my weight
-      description: "Replaces all my delegations for one scope: the space, a topic\
-        \ (a label of proposals) or one proposal. The narrowest scope counts. The\
-        \ change affects votes that start later. If I vote myself, my own weight counts\
-        \ for my ballot, even if a delegate has voted before."
+      description: 'Replaces all my delegations for one scope: the space, a topic
+        (a label of proposals) or one proposal. The narrowest scope counts. The change
+        affects votes that start later. If I vote myself, my own weight counts for
+        my ballot, even if a delegate has voted before.'
       tags:
       - delegations
       parameters:
@@ -8110,22 +8284,22 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/PutDelegationsRequest"
+              $ref: '#/components/schemas/PutDelegationsRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: All my delegations in this space
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Delegations"
-        "400":
-          description: "malformed-request: for example more than my whole weight,\
-            \ or a delegate named twice"
+                $ref: '#/components/schemas/Delegations'
+        '400':
+          description: 'malformed-request: for example more than my whole weight,
+            or a delegate named twice'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -8135,12 +8309,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -8150,12 +8324,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: I am not a member"
+        '403':
+          description: 'forbidden: I am not a member'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -8165,12 +8339,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -8180,12 +8354,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
+        '409':
           description: too-many-delegations
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-delegations:
                   value:
@@ -8195,12 +8369,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-delegations
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "422":
+        '422':
           description: delegate-not-a-member
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 delegate-not-a-member:
                   value:
@@ -8210,12 +8384,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: delegate-not-a-member
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -8225,12 +8399,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -8245,7 +8419,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     get:
@@ -8259,18 +8433,18 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Delegations"
-        "401":
+                $ref: '#/components/schemas/Delegations'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -8280,12 +8454,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -8295,12 +8469,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -8310,12 +8484,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -8330,7 +8504,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/delegations/{delegateId}:
@@ -8345,21 +8519,21 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       - name: idOrSlug
         in: path
         required: true
         schema:
           type: string
       responses:
-        "204":
+        '204':
           description: Taken back
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -8369,12 +8543,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -8384,12 +8558,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -8399,12 +8573,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -8419,20 +8593,20 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitation-lists:
     post:
       summary: Invite many people at once
-      description: "For owners, and for admins if they may give each of the roles.\
-        \ Takes up to 5,000 lines. If one line is not valid, no invitation is sent.\
-        \ The first line names the columns: one of userId, handle and email, and optionally\
-        \ role, weight and message. With email, it can also have name and language\
-        \ (a BCP 47 tag). Other columns are named in the response and otherwise ignored.\
-        \ The table can have commas, semicolons or tabs, and be in UTF-8, UTF-16 or\
-        \ Windows-1252, as spreadsheets save it. A list that is sent again invites\
-        \ only those who are new in it."
+      description: 'For owners, and for admins if they may give each of the roles.
+        Takes up to 5,000 lines. If one line is not valid, no invitation is sent.
+        The first line names the columns: one of userId, handle and email, and optionally
+        role, weight and message. With email, it can also have name and language (a
+        BCP 47 tag). Other columns are named in the response and otherwise ignored.
+        The table can have commas, semicolons or tabs, and be in UTF-8, UTF-16 or
+        Windows-1252, as spreadsheets save it. A list that is sent again invites only
+        those who are new in it.'
       tags:
       - invitations
       parameters:
@@ -8448,26 +8622,29 @@ paths:
       requestBody:
         content:
           text/csv:
-            example: |
-              email,role,weight
+            example: 'email,role,weight
+
               ada@example.org,AUTHOR,1
+
               charles@example.org,,
+
+              '
             schema:
               type: string
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/InvitationList"
-        "400":
-          description: "malformed-request: each error names its line"
+                $ref: '#/components/schemas/InvitationList'
+        '400':
+          description: 'malformed-request: each error names its line'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -8477,12 +8654,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -8492,12 +8669,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -8507,12 +8684,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -8522,12 +8699,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "space-closed, space-limit-reached"
+        '409':
+          description: space-closed, space-limit-reached
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 space-closed:
                   value:
@@ -8545,12 +8722,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
-          description: "payload-too-large: more lines than a table may have"
+        '413':
+          description: 'payload-too-large: more lines than a table may have'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -8560,12 +8737,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "422":
+        '422':
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 idempotency-key-reused:
                   value:
@@ -8575,12 +8752,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many mails today"
+        '429':
+          description: 'too-many-requests: too many mails today'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -8590,12 +8767,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -8610,12 +8787,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations:
     get:
-      summary: "The invitations of a space, newest first"
+      summary: The invitations of a space, newest first
       description: For owners and admins. Also tells how many there are in each state.
       tags:
       - invitations
@@ -8636,27 +8813,27 @@ paths:
           format: int32
       - description: Only invitations in this state
         schema:
-          $ref: "#/components/schemas/InvitationState"
+          $ref: '#/components/schemas/InvitationState'
         name: state
         in: query
-      - description: "With true, only invitations that have a mailProblem"
+      - description: With true, only invitations that have a mailProblem
         name: undelivered
         in: query
         schema:
           type: boolean
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageInvitationView"
-        "400":
+                $ref: '#/components/schemas/PageInvitationView'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -8666,12 +8843,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -8681,12 +8858,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -8696,12 +8873,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -8716,16 +8893,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     post:
-      summary: "Invite a person, or make an open link"
-      description: "For owners and admins. Admins can only offer the roles MODERATOR,\
-        \ AUTHOR and MEMBER. The person becomes a member by accepting, in the app\
-        \ or by the link in the mail about it. Accounts without a confirmed address\
-        \ get no mail. An invitation with another role or weight replaces the pending\
-        \ one."
+      summary: Invite a person, or make an open link
+      description: For owners and admins. Admins can only offer the roles MODERATOR,
+        AUTHOR and MEMBER. The person becomes a member by accepting, in the app or
+        by the link in the mail about it. Accounts without a confirmed address get
+        no mail. An invitation with another role or weight replaces the pending one.
       tags:
       - invitations
       parameters:
@@ -8742,27 +8918,27 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/InviteRequest"
+              $ref: '#/components/schemas/InviteRequest'
         required: true
       responses:
-        "201":
+        '201':
           description: Invited
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Invitation"
-        "200":
+                $ref: '#/components/schemas/Invitation'
+        '200':
           description: The same invitation is pending already; nothing was sent
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Invitation"
-        "400":
+                $ref: '#/components/schemas/Invitation'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -8772,12 +8948,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -8787,12 +8963,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: my role does not allow this"
+        '403':
+          description: 'forbidden: my role does not allow this'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -8802,12 +8978,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such user"
+        '404':
+          description: 'not-found: no such space that I may see, or no such user'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -8817,12 +8993,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "already-member, user-banned, space-closed, space-limit-reached"
+        '409':
+          description: already-member, user-banned, space-closed, space-limit-reached
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 already-member:
                   value:
@@ -8856,12 +9032,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "422":
+        '422':
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 idempotency-key-reused:
                   value:
@@ -8871,12 +9047,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many mails today"
+        '429':
+          description: 'too-many-requests: too many mails today'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -8886,12 +9062,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -8901,12 +9077,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -8921,16 +9097,16 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/resend:
     post:
       summary: Send all pending invitations again
-      description: "For owners, and for admins as far as they may offer the roles.\
-        \ Those that were sent in the last ten minutes are left out, and so are open\
-        \ links. Sends up to 5,000, and no more than the space may send in a day.\
-        \ Repeat the request until the response says 0."
+      description: For owners, and for admins as far as they may offer the roles.
+        Those that were sent in the last ten minutes are left out, and so are open
+        links. Sends up to 5,000, and no more than the space may send in a day. Repeat
+        the request until the response says 0.
       tags:
       - invitations
       parameters:
@@ -8940,18 +9116,18 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/ResentInvitations"
-        "401":
+                $ref: '#/components/schemas/ResentInvitations'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -8961,12 +9137,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -8976,12 +9152,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -8991,12 +9167,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
+        '409':
           description: space-closed
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 space-closed:
                   value:
@@ -9006,12 +9182,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: the space may send no more today"
+        '429':
+          description: 'too-many-requests: the space may send no more today'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -9021,12 +9197,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -9041,7 +9217,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/{invitationId}:
@@ -9060,16 +9236,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Revoked
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -9079,12 +9255,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: my role does not allow this"
+        '403':
+          description: 'forbidden: my role does not allow this'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -9094,12 +9270,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such invitation"
+        '404':
+          description: 'not-found: no such space that I may see, or no such invitation'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -9109,12 +9285,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "invitation-closed: it was answered"
+        '409':
+          description: 'invitation-closed: it was answered'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invitation-closed:
                   value:
@@ -9124,12 +9300,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: invitation-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -9144,15 +9320,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/{invitationId}/resend:
     post:
       summary: Send an invitation again
-      description: "For owners and admins. It can be accepted as long as after it\
-        \ was first sent, also if it has expired meanwhile. Links in earlier mails\
-        \ stop working."
+      description: For owners and admins. It can be accepted as long as after it was
+        first sent, also if it has expired meanwhile. Links in earlier mails stop
+        working.
       tags:
       - invitations
       parameters:
@@ -9165,20 +9341,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "200":
+        '200':
           description: Sent again
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Invitation"
-        "401":
+                $ref: '#/components/schemas/Invitation'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -9188,12 +9364,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: my role does not allow this"
+        '403':
+          description: 'forbidden: my role does not allow this'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -9203,12 +9379,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such invitation"
+        '404':
+          description: 'not-found: no such space that I may see, or no such invitation'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -9218,13 +9394,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "invitation-closed: it was answered or revoked; space-closed;\
-            \ space-limit-reached"
+        '409':
+          description: 'invitation-closed: it was answered or revoked; space-closed;
+            space-limit-reached'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invitation-closed:
                   value:
@@ -9250,12 +9426,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: it was sent a few minutes ago"
+        '429':
+          description: 'too-many-requests: it was sent a few minutes ago'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -9265,12 +9441,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -9285,15 +9461,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join:
     post:
       summary: Join a space
-      description: "I become a member with weight 1, or with the role and weight of\
-        \ my invitation. Who had weight 0 before gets 0 again, and so does everyone\
-        \ in a space with joinWithoutWeight. Joining again changes nothing."
+      description: I become a member with weight 1, or with the role and weight of
+        my invitation. Who had weight 0 before gets 0 again, and so does everyone
+        in a space with joinWithoutWeight. Joining again changes nothing.
       tags:
       - spaces
       parameters:
@@ -9307,24 +9483,24 @@ paths:
         schema:
           type: string
       responses:
-        "201":
+        '201':
           description: Joined
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "200":
+                $ref: '#/components/schemas/Member'
+        '200':
           description: I was a member already
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "401":
+                $ref: '#/components/schemas/Member'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -9334,13 +9510,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see. The owners of a private\
-            \ space add its members"
+        '404':
+          description: 'not-found: no space that I may see. The owners of a private
+            space add its members'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -9350,13 +9526,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "joining-by-request, joining-by-invitation, user-banned: the\
-            \ space does not let everyone join; space-closed, space-limit-reached"
+        '409':
+          description: 'joining-by-request, joining-by-invitation, user-banned: the
+            space does not let everyone join; space-closed, space-limit-reached'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 joining-by-request:
                   value:
@@ -9398,12 +9574,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "422":
+        '422':
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 idempotency-key-reused:
                   value:
@@ -9413,12 +9589,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -9428,12 +9604,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -9448,12 +9624,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests:
     get:
-      summary: "Who waits to join a space, oldest first"
+      summary: Who waits to join a space, oldest first
       description: For owners and admins.
       tags:
       - spaces
@@ -9473,18 +9649,18 @@ paths:
           type: integer
           format: int32
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageJoinRequestView"
-        "400":
+                $ref: '#/components/schemas/PageJoinRequestView'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -9494,12 +9670,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -9509,12 +9685,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -9524,12 +9700,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -9544,13 +9720,13 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     post:
       summary: Ask to join a space
-      description: "For spaces whose joining is REQUEST, and for people who were removed\
-        \ from an open one. Its owners and admins decide. Asking again changes nothing."
+      description: For spaces whose joining is REQUEST, and for people who were removed
+        from an open one. Its owners and admins decide. Asking again changes nothing.
       tags:
       - spaces
       parameters:
@@ -9563,27 +9739,27 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AskRequest"
+              $ref: '#/components/schemas/AskRequest'
         required: true
       responses:
-        "201":
+        '201':
           description: Asked
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/JoinRequest"
-        "200":
+                $ref: '#/components/schemas/JoinRequest'
+        '200':
           description: My earlier request waits for a decision
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/JoinRequest"
-        "400":
+                $ref: '#/components/schemas/JoinRequest'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -9593,12 +9769,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -9608,12 +9784,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -9623,13 +9799,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "already-member, user-banned, joining-by-invitation, space-closed,\
-            \ or state-conflict: everyone can join at once"
+        '409':
+          description: 'already-member, user-banned, joining-by-invitation, space-closed,
+            or state-conflict: everyone can join at once'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 already-member:
                   value:
@@ -9671,12 +9847,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -9686,12 +9862,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -9701,12 +9877,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -9721,7 +9897,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/me:
@@ -9737,14 +9913,14 @@ paths:
         schema:
           type: string
       responses:
-        "204":
+        '204':
           description: Withdrawn
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -9754,12 +9930,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -9769,12 +9945,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -9784,12 +9960,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -9804,14 +9980,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/{userId}/admit:
     post:
       summary: Admit a person who has asked to join
-      description: "For owners and admins. Admins can only give the roles MODERATOR,\
-        \ AUTHOR and MEMBER."
+      description: For owners and admins. Admins can only give the roles MODERATOR,
+        AUTHOR and MEMBER.
       tags:
       - spaces
       parameters:
@@ -9824,32 +10000,32 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AdmitRequest"
+              $ref: '#/components/schemas/AdmitRequest'
         required: true
       responses:
-        "201":
+        '201':
           description: Admitted
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "200":
+                $ref: '#/components/schemas/Member'
+        '200':
           description: The person was admitted before; their role and weight stay
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "400":
+                $ref: '#/components/schemas/Member'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -9859,12 +10035,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -9874,12 +10050,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: my role does not allow this"
+        '403':
+          description: 'forbidden: my role does not allow this'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -9889,12 +10065,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such request"
+        '404':
+          description: 'not-found: no such space that I may see, or no such request'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -9904,12 +10080,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "space-closed, space-limit-reached"
+        '409':
+          description: space-closed, space-limit-reached
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 space-closed:
                   value:
@@ -9927,12 +10103,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -9942,12 +10118,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -9962,14 +10138,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/{userId}/refuse:
     post:
       summary: Refuse a person who has asked to join
-      description: "For owners and admins. The person can ask again. To prevent it,\
-        \ ban them."
+      description: For owners and admins. The person can ask again. To prevent it,
+        ban them.
       tags:
       - spaces
       parameters:
@@ -9982,16 +10158,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Refused
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -10001,12 +10177,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -10016,12 +10192,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such request"
+        '404':
+          description: 'not-found: no such space that I may see, or no such request'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10031,12 +10207,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10051,7 +10227,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/leave:
@@ -10067,14 +10243,14 @@ paths:
         schema:
           type: string
       responses:
-        "204":
+        '204':
           description: Left
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -10084,12 +10260,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10099,12 +10275,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "last-owner: name another owner first"
+        '409':
+          description: 'last-owner: name another owner first'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 last-owner:
                   value:
@@ -10114,12 +10290,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-owner
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -10129,12 +10305,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10149,13 +10325,13 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/members:
     get:
-      summary: "The members of a space, by id"
-      description: "With q, only those whose name or handle contains it."
+      summary: The members of a space, by id
+      description: With q, only those whose name or handle contains it.
       tags:
       - spaces
       parameters:
@@ -10179,18 +10355,18 @@ paths:
         schema:
           type: string
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageMemberView"
-        "400":
+                $ref: '#/components/schemas/PageMemberView'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10200,12 +10376,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10220,15 +10396,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/spaces/{idOrSlug}/members/export:
     get:
-      summary: "All members of a space as a table, for spreadsheets"
-      description: "With roles, weights, and since when they are members, sorted by\
-        \ id. Owners and admins also get the addresses that members have confirmed.\
-        \ The CSV can be changed and sent to /spaces/{idOrSlug}/weights. The SHA-256\
-        \ of the file follows it in the trailer Repr-Digest. In CSV, an apostrophe\
-        \ is put before text that a spreadsheet would calculate."
+      summary: All members of a space as a table, for spreadsheets
+      description: With roles, weights, and since when they are members, sorted by
+        id. Owners and admins also get the addresses that members have confirmed.
+        The CSV can be changed and sent to /spaces/{idOrSlug}/weights. The SHA-256
+        of the file follows it in the trailer Repr-Digest. In CSV, an apostrophe is
+        put before text that a spreadsheet would calculate.
       operationId: exportMembers
       tags:
       - spaces
@@ -10247,7 +10423,7 @@ paths:
         name: format
         in: query
       responses:
-        "200":
+        '200':
           description: The file
           content:
             text/csv:
@@ -10257,12 +10433,12 @@ paths:
               schema:
                 type: string
                 format: binary
-        "400":
-          description: "malformed-request: format"
+        '400':
+          description: 'malformed-request: format'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10272,12 +10448,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10292,13 +10468,13 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/spaces/{idOrSlug}/members/export/checksum:
     get:
       summary: The SHA-256 of the exported members
-      description: "A line for `sha256sum --check`. It stays the same until a member\
-        \ changes. Owners and admins get another one than other callers, because their\
-        \ file has addresses."
+      description: A line for `sha256sum --check`. It stays the same until a member
+        changes. Owners and admins get another one than other callers, because their
+        file has addresses.
       operationId: membersChecksum
       tags:
       - spaces
@@ -10317,18 +10493,18 @@ paths:
         name: format
         in: query
       responses:
-        "200":
+        '200':
           description: The checksum and the name of the file
           content:
             text/plain:
               schema:
                 type: string
-        "400":
-          description: "malformed-request: format"
+        '400':
+          description: 'malformed-request: format'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10338,12 +10514,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10358,14 +10534,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/spaces/{idOrSlug}/members/{userId}:
     put:
       summary: Set the role and weight of a member
-      description: "For owners and admins. Admins can only give and change the roles\
-        \ MODERATOR, AUTHOR and MEMBER, and not their own. A user who never was a\
-        \ member becomes one. One who has left, was removed or has declined an invitation\
-        \ gets an invitation instead. The weight counts from now on."
+      description: For owners and admins. Admins can only give and change the roles
+        MODERATOR, AUTHOR and MEMBER, and not their own. A user who never was a member
+        becomes one. One who has left, was removed or has declined an invitation gets
+        an invitation instead. The weight counts from now on.
       tags:
       - spaces
       parameters:
@@ -10378,38 +10554,38 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/PutMemberRequest"
+              $ref: '#/components/schemas/PutMemberRequest'
         required: true
       responses:
-        "200":
+        '200':
           description: Changed
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "201":
+                $ref: '#/components/schemas/Member'
+        '201':
           description: Added
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "202":
-          description: "Invited: the user becomes a member by accepting"
+                $ref: '#/components/schemas/Member'
+        '202':
+          description: 'Invited: the user becomes a member by accepting'
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Invitation"
-        "400":
+                $ref: '#/components/schemas/Invitation'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10419,12 +10595,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -10434,12 +10610,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: my role does not allow this"
+        '403':
+          description: 'forbidden: my role does not allow this'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -10449,12 +10625,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such user"
+        '404':
+          description: 'not-found: no such space that I may see, or no such user'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10464,13 +10640,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "last-owner: name another owner first; user-banned: lift the\
-            \ ban first; space-closed; space-limit-reached"
+        '409':
+          description: 'last-owner: name another owner first; user-banned: lift the
+            ban first; space-closed; space-limit-reached'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 last-owner:
                   value:
@@ -10504,12 +10680,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -10519,12 +10695,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -10539,15 +10715,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     delete:
       summary: Remove a member
-      description: "For owners, and for admins if the member is a MODERATOR, AUTHOR\
-        \ or MEMBER. The weight is 0 from now on. The person is told the reason, and\
-        \ comes back only by an invitation or a request that is admitted. Removing\
-        \ them again changes nothing."
+      description: For owners, and for admins if the member is a MODERATOR, AUTHOR
+        or MEMBER. The weight is 0 from now on. The person is told the reason, and
+        comes back only by an invitation or a request that is admitted. Removing them
+        again changes nothing.
       tags:
       - spaces
       parameters:
@@ -10560,22 +10736,22 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/RemovalRequest"
+              $ref: '#/components/schemas/RemovalRequest'
         required: true
       responses:
-        "204":
+        '204':
           description: Removed
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10585,12 +10761,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -10600,13 +10776,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: my role does not allow this, or it is me. To go,\
-            \ leave"
+        '403':
+          description: 'forbidden: my role does not allow this, or it is me. To go,
+            leave'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -10616,12 +10792,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no such space that I may see, or no such member"
+        '404':
+          description: 'not-found: no such space that I may see, or no such member'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10631,12 +10807,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "last-owner: name another owner first"
+        '409':
+          description: 'last-owner: name another owner first'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 last-owner:
                   value:
@@ -10646,12 +10822,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-owner
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -10661,12 +10837,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -10681,12 +10857,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/power/{userId}:
     get:
-      summary: "The weight of a member in a space, and its reasons"
+      summary: The weight of a member in a space, and its reasons
       tags:
       - spaces
       parameters:
@@ -10699,9 +10875,9 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       - description: An instant in the past. By default it is now
-        example: 2026-02-28T12:00:00Z
+        example: 2026-02-28 12:00:00+00:00
         name: at
         in: query
         schema:
@@ -10710,17 +10886,17 @@ paths:
         in: query
         schema:
           type: boolean
-      - description: "The proposal that the weight is for. Delegations for this proposal\
-          \ alone count too. Give its labels as topic, otherwise delegations for a\
-          \ topic do not count"
+      - description: The proposal that the weight is for. Delegations for this proposal
+          alone count too. Give its labels as topic, otherwise delegations for a topic
+          do not count
         name: proposalId
         in: query
         schema:
-          $ref: "#/components/schemas/UUID"
-      - description: "A label of the proposal that the weight is for. Repeat the parameter\
-          \ for each label, in the order of the proposal: the first label with a delegation\
-          \ counts. Labels must be given even if proposalId is, because another service\
-          \ stores them"
+          $ref: '#/components/schemas/UUID'
+      - description: 'A label of the proposal that the weight is for. Repeat the parameter
+          for each label, in the order of the proposal: the first label with a delegation
+          counts. Labels must be given even if proposalId is, because another service
+          stores them'
         name: topic
         in: query
         schema:
@@ -10729,18 +10905,18 @@ paths:
           items:
             type: string
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Power"
-        "400":
-          description: "malformed-request: the time cannot be read or has not passed"
+                $ref: '#/components/schemas/Power'
+        '400':
+          description: 'malformed-request: the time cannot be read or has not passed'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10750,12 +10926,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10770,7 +10946,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/spaces/{idOrSlug}/settings:
     get:
       summary: The governance settings of a space
@@ -10790,18 +10966,18 @@ paths:
           format: int64
           minimum: 0
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SpaceSettingsVersion"
-        "400":
+                $ref: '#/components/schemas/SpaceSettingsVersion'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10811,12 +10987,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see, or no such version"
+        '404':
+          description: 'not-found: no space that I may see, or no such version'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10831,12 +11007,11 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
     put:
       summary: Change the governance settings of a space
-      description: "For its owners and admins, unless only proposals may change the\
-        \ settings. Published proposals keep the settings that were valid at that\
-        \ time."
+      description: For its owners and admins, unless only proposals may change the
+        settings. Published proposals keep the settings that were valid at that time.
       tags:
       - spaces
       parameters:
@@ -10853,21 +11028,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/SpaceSettings"
+              $ref: '#/components/schemas/SpaceSettings'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/SpaceSettingsVersion"
-        "400":
+                $ref: '#/components/schemas/SpaceSettingsVersion'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -10877,12 +11052,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -10892,12 +11067,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -10907,12 +11082,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -10922,13 +11097,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "settings-by-proposal-only, or settings-unusable: no member\
-            \ could publish a proposal with them"
+        '409':
+          description: 'settings-by-proposal-only, or settings-unusable: no member
+            could publish a proposal with them'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 settings-by-proposal-only:
                   value:
@@ -10946,13 +11121,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: settings-unusable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "412":
-          description: "precondition-failed: the settings have changed since they\
-            \ were read"
+        '412':
+          description: 'precondition-failed: the settings have changed since they
+            were read'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-failed:
                   value:
@@ -10962,12 +11137,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "428":
-          description: "precondition-required: send If-Match"
+        '428':
+          description: 'precondition-required: send If-Match'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-required:
                   value:
@@ -10977,12 +11152,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -10992,12 +11167,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -11012,20 +11187,20 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/weights:
     post:
       summary: Set many weights at once
-      description: "For owners, and for admins if they may set each of the weights.\
-        \ Takes up to 50,000 lines. If one line is not valid, nothing is imported.\
-        \ The first line of CSV names the columns: weight, and one of userId, handle\
-        \ and email. Other columns are ignored. JSON is an array of objects with the\
-        \ same names. Every line must name a member, and an address counts only if\
-        \ the member has confirmed it. CSV can have commas, semicolons or tabs, and\
-        \ be in UTF-8, UTF-16 or Windows-1252, as spreadsheets save it. Its type can\
-        \ also be text/plain, text/tab-separated-values or application/vnd.ms-excel."
+      description: 'For owners, and for admins if they may set each of the weights.
+        Takes up to 50,000 lines. If one line is not valid, nothing is imported. The
+        first line of CSV names the columns: weight, and one of userId, handle and
+        email. Other columns are ignored. JSON is an array of objects with the same
+        names. Every line must name a member, and an address counts only if the member
+        has confirmed it. CSV can have commas, semicolons or tabs, and be in UTF-8,
+        UTF-16 or Windows-1252, as spreadsheets save it. Its type can also be text/plain,
+        text/tab-separated-values or application/vnd.ms-excel.'
       tags:
       - spaces
       parameters:
@@ -11041,10 +11216,13 @@ paths:
       requestBody:
         content:
           text/csv:
-            example: |
-              handle,weight
+            example: 'handle,weight
+
               ada,250
+
               charles,100
+
+              '
             schema:
               type: string
           application/json:
@@ -11052,21 +11230,21 @@ paths:
               type: array
               maxItems: 50000
               items:
-                $ref: "#/components/schemas/WeightItem"
+                $ref: '#/components/schemas/WeightItem'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/WeightImport"
-        "400":
-          description: "malformed-request: each error names its line"
+                $ref: '#/components/schemas/WeightImport'
+        '400':
+          description: 'malformed-request: each error names its line'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11076,12 +11254,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11091,12 +11269,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: only owners and admins may"
+        '403':
+          description: 'forbidden: only owners and admins may'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -11106,12 +11284,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no space that I may see"
+        '404':
+          description: 'not-found: no space that I may see'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -11121,12 +11299,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
-          description: "payload-too-large: more lines than an import may have"
+        '413':
+          description: 'payload-too-large: more lines than an import may have'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -11136,12 +11314,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "422":
+        '422':
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 idempotency-key-reused:
                   value:
@@ -11151,12 +11329,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -11171,7 +11349,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users:
@@ -11182,7 +11360,7 @@ paths:
       tags:
       - users
       parameters:
-      - description: "The whole handle, in any case"
+      - description: The whole handle, in any case
         example: ada
         name: handle
         in: query
@@ -11197,18 +11375,18 @@ paths:
           items:
             type: string
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/People"
-        "400":
+                $ref: '#/components/schemas/People'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11223,7 +11401,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
   /api/v1/users/me:
     patch:
       summary: Change my profile
@@ -11238,21 +11416,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ProfileChange"
+              $ref: '#/components/schemas/ProfileChange'
         required: true
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Account"
-        "400":
+                $ref: '#/components/schemas/Account'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11262,12 +11440,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11277,12 +11455,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: the account was closed"
+        '404':
+          description: 'not-found: the account was closed'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -11292,13 +11470,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "412":
-          description: "precondition-failed: the profile has changed since it was\
-            \ read"
+        '412':
+          description: 'precondition-failed: the profile has changed since it was
+            read'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-failed:
                   value:
@@ -11308,12 +11486,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "428":
-          description: "precondition-required: send If-Match"
+        '428':
+          description: 'precondition-required: send If-Match'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 precondition-required:
                   value:
@@ -11323,12 +11501,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -11338,12 +11516,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -11353,12 +11531,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -11373,7 +11551,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     get:
@@ -11382,18 +11560,18 @@ paths:
       tags:
       - users
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Account"
-        "401":
+                $ref: '#/components/schemas/Account'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11403,12 +11581,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: the account was closed"
+        '404':
+          description: 'not-found: the account was closed'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -11418,12 +11596,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -11433,12 +11611,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11453,25 +11631,25 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     delete:
       summary: Close my account
-      description: "This cannot be undone. Handle, name and address are replaced,\
-        \ all sessions end, and the weight in every space becomes 0 from now on. Ballots\
-        \ that were cast before still count."
+      description: This cannot be undone. Handle, name and address are replaced, all
+        sessions end, and the weight in every space becomes 0 from now on. Ballots
+        that were cast before still count.
       tags:
       - users
       responses:
-        "204":
+        '204':
           description: Closed
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11481,12 +11659,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: the account was closed before"
+        '404':
+          description: 'not-found: the account was closed before'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -11496,12 +11674,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "last-owner: hand over your spaces first"
+        '409':
+          description: 'last-owner: hand over your spaces first'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 last-owner:
                   value:
@@ -11511,12 +11689,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-owner
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -11526,12 +11704,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11546,33 +11724,33 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/data:
     get:
       summary: All my data as one ZIP file
-      description: "JSON files with my account, memberships, proposals, comments,\
-        \ votes and notifications, and a text that explains them. If something cannot\
-        \ be read completely, the connection breaks and the file cannot be opened.\
-        \ Programs with a token of their own cannot download it."
+      description: JSON files with my account, memberships, proposals, comments, votes
+        and notifications, and a text that explains them. If something cannot be read
+        completely, the connection breaks and the file cannot be opened. Programs
+        with a token of their own cannot download it.
       operationId: downloadMyData
       tags:
       - users
       responses:
-        "200":
+        '200':
           description: The file
           content:
             application/zip:
               schema:
                 type: string
                 format: binary
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11582,12 +11760,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
-          description: "forbidden: the token of a program"
+        '403':
+          description: 'forbidden: the token of a program'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -11597,12 +11775,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: the account was closed"
+        '404':
+          description: 'not-found: the account was closed'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -11612,12 +11790,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: wait before the next one"
+        '429':
+          description: 'too-many-requests: wait before the next one'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -11627,12 +11805,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "503":
-          description: "unavailable: a part of my data cannot be read at the moment"
+        '503':
+          description: 'unavailable: a part of my data cannot be read at the moment'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unavailable:
                   value:
@@ -11642,12 +11820,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11662,32 +11840,32 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/email:
     put:
       summary: Change my e-mail address
-      description: "The new address gets a link, and is yours once you have used it.\
-        \ Then both addresses get a mail. For seven days, a link in the mail to the\
-        \ old one takes the change back."
+      description: The new address gets a link, and is yours once you have used it.
+        Then both addresses get a mail. For seven days, a link in the mail to the
+        old one takes the change back.
       tags:
       - users
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ChangeAddressRequest"
+              $ref: '#/components/schemas/ChangeAddressRequest'
         required: true
       responses:
-        "202":
+        '202':
           description: The link will be sent
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11697,12 +11875,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11712,12 +11890,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 wrong-password:
                   value:
@@ -11727,12 +11905,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many failures or mails, or overload"
+        '429':
+          description: 'too-many-requests: too many failures or mails, or overload'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -11742,12 +11920,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -11757,12 +11935,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -11777,7 +11955,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/email/confirmation:
@@ -11788,14 +11966,14 @@ paths:
       tags:
       - users
       responses:
-        "202":
+        '202':
           description: The mail will be sent
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11805,12 +11983,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "state-conflict: the address is confirmed, or you have none"
+        '409':
+          description: 'state-conflict: the address is confirmed, or you have none'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 state-conflict:
                   value:
@@ -11820,12 +11998,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: the address has got too many mails lately"
+        '429':
+          description: 'too-many-requests: the address has got too many mails lately'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -11835,12 +12013,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -11850,12 +12028,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11870,28 +12048,28 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/identities:
     get:
-      summary: "My identities at the provider, newest first"
-      description: "All of them are on one page: an account has at most ten."
+      summary: My identities at the provider, newest first
+      description: 'All of them are on one page: an account has at most ten.'
       tags:
       - users
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageIdentityView"
-        "401":
+                $ref: '#/components/schemas/PageIdentityView'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11901,12 +12079,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -11916,12 +12094,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11936,36 +12114,35 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     post:
       summary: Add an identity at the provider to my account
-      description: "From then on I can sign in with it. Begin at /auth/oidc/begin,\
-        \ sign in at the provider, and send the code and the state of the address\
-        \ that you come back to, with the cookie. Do not press the button on that\
-        \ page. Setting a forgotten password anew removes the identities that were\
-        \ added in this way."
+      description: From then on I can sign in with it. Begin at /auth/oidc/begin,
+        sign in at the provider, and send the code and the state of the address that
+        you come back to, with the cookie. Do not press the button on that page. Setting
+        a forgotten password anew removes the identities that were added in this way.
       tags:
       - users
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/LinkIdentityRequest"
+              $ref: '#/components/schemas/LinkIdentityRequest'
         required: true
       responses:
-        "201":
+        '201':
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Identity"
-        "400":
+                $ref: '#/components/schemas/Identity'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -11975,13 +12152,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
-          description: "unauthenticated, identity-not-proved: the provider refuses\
-            \ the code"
+        '401':
+          description: 'unauthenticated, identity-not-proved: the provider refuses
+            the code'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -11999,12 +12176,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: identity-not-proved
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 wrong-password:
                   value:
@@ -12014,12 +12191,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: there is no provider"
+        '404':
+          description: 'not-found: there is no provider'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -12029,12 +12206,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "identity-taken, state-conflict: you have too many identities"
+        '409':
+          description: 'identity-taken, state-conflict: you have too many identities'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 identity-taken:
                   value:
@@ -12052,28 +12229,28 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "410":
+        '410':
           description: sign-in-closed
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 sign-in-closed:
                   value:
                     type: urn:rechain-dao:problem:sign-in-closed
-                    title: "The sign-in was finished, has expired or began in another\
-                      \ browser"
+                    title: The sign-in was finished, has expired or began in another
+                      browser
                     status: 410
                     detail: Explains what is wrong with this request.
                     code: sign-in-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many failures, or overload"
+        '429':
+          description: 'too-many-requests: too many failures, or overload'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -12083,12 +12260,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "503":
-          description: "unavailable: the provider does not answer"
+        '503':
+          description: 'unavailable: the provider does not answer'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unavailable:
                   value:
@@ -12098,12 +12275,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -12113,12 +12290,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -12133,7 +12310,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/identities/{id}:
@@ -12146,16 +12323,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Removed
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -12165,12 +12342,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no identity of mine"
+        '404':
+          description: 'not-found: no identity of mine'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -12180,12 +12357,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "last-sign-in-method: you could not sign in any more"
+        '409':
+          description: 'last-sign-in-method: you could not sign in any more'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 last-sign-in-method:
                   value:
@@ -12195,12 +12372,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-sign-in-method
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -12210,12 +12387,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12230,12 +12407,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/invitations:
     get:
-      summary: "The invitations that I can accept, newest first"
+      summary: The invitations that I can accept, newest first
       description: Those for my e-mail address are there once I have confirmed it.
       tags:
       - invitations
@@ -12250,18 +12427,18 @@ paths:
           type: integer
           format: int32
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageOwnInvitationView"
-        "400":
+                $ref: '#/components/schemas/PageOwnInvitationView'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12271,12 +12448,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -12286,12 +12463,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -12306,7 +12483,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/invitations/{invitationId}/accept:
@@ -12321,26 +12498,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "201":
+        '201':
           description: Joined
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "200":
+                $ref: '#/components/schemas/Member'
+        '200':
           description: I was a member already; my role and weight stay
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Member"
-        "401":
+                $ref: '#/components/schemas/Member'
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -12350,12 +12527,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no invitation of mine"
+        '404':
+          description: 'not-found: no invitation of mine'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -12365,12 +12542,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
-          description: "invitation-closed, user-banned, space-closed, space-limit-reached"
+        '409':
+          description: invitation-closed, user-banned, space-closed, space-limit-reached
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invitation-closed:
                   value:
@@ -12404,12 +12581,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -12419,12 +12596,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12439,14 +12616,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/invitations/{invitationId}/decline:
     post:
       summary: Decline an invitation
-      description: "After that, owners can invite me again but not simply add me.\
-        \ Declining again changes nothing."
+      description: After that, owners can invite me again but not simply add me. Declining
+        again changes nothing.
       tags:
       - invitations
       parameters:
@@ -12454,16 +12631,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Declined
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -12473,12 +12650,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no invitation of mine"
+        '404':
+          description: 'not-found: no invitation of mine'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -12488,12 +12665,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
+        '409':
           description: invitation-closed
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 invitation-closed:
                   value:
@@ -12503,12 +12680,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: invitation-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -12518,12 +12695,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12538,14 +12715,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/spaces:
     get:
-      summary: "My spaces, newest first"
-      description: "With my role and weight in each. Without a limit, a page has 100\
-        \ spaces, so that most people need one call."
+      summary: My spaces, newest first
+      description: With my role and weight in each. Without a limit, a page has 100
+        spaces, so that most people need one call.
       tags:
       - users
       parameters:
@@ -12559,18 +12736,18 @@ paths:
           type: integer
           format: int32
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageOwnSpaceView"
-        "400":
+                $ref: '#/components/schemas/PageOwnSpaceView'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12580,12 +12757,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -12595,12 +12772,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -12615,12 +12792,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/tokens:
     get:
-      summary: "The tokens of my programs, newest first"
+      summary: The tokens of my programs, newest first
       tags:
       - users
       parameters:
@@ -12634,18 +12811,18 @@ paths:
           type: integer
           format: int32
       responses:
-        "200":
+        '200':
           description: One page
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageProgramTokenView"
-        "400":
+                $ref: '#/components/schemas/PageProgramTokenView'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12655,12 +12832,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -12670,12 +12847,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -12690,34 +12867,33 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
     post:
       summary: Create a token for a program
-      description: "The token is shown only in this response. The program exchanges\
-        \ it at /auth/token. If the response is lost, revoke the token and create\
-        \ another."
+      description: The token is shown only in this response. The program exchanges
+        it at /auth/token. If the response is lost, revoke the token and create another.
       tags:
       - users
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/CreateTokenRequest"
+              $ref: '#/components/schemas/CreateTokenRequest'
         required: true
       responses:
-        "201":
+        '201':
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/NewProgramToken"
-        "400":
+                $ref: '#/components/schemas/NewProgramToken'
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12727,12 +12903,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -12742,12 +12918,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 wrong-password:
                   value:
@@ -12757,12 +12933,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "409":
+        '409':
           description: too-many-program-tokens
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-program-tokens:
                   value:
@@ -12772,12 +12948,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-program-tokens
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "429":
-          description: "too-many-requests: too many failures, or overload"
+        '429':
+          description: 'too-many-requests: too many failures, or overload'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 too-many-requests:
                   value:
@@ -12787,12 +12963,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "413":
+        '413':
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 payload-too-large:
                   value:
@@ -12802,12 +12978,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "415":
+        '415':
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unsupported-media-type:
                   value:
@@ -12822,7 +12998,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/me/tokens/{id}:
@@ -12836,16 +13012,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "204":
+        '204':
           description: Revoked
-        "401":
+        '401':
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 unauthenticated:
                   value:
@@ -12855,12 +13031,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "404":
-          description: "not-found: no valid token of mine"
+        '404':
+          description: 'not-found: no valid token of mine'
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -12870,12 +13046,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "403":
+        '403':
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 forbidden:
                   value:
@@ -12885,12 +13061,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12905,7 +13081,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
       security:
       - accessToken: []
   /api/v1/users/{id}:
@@ -12918,20 +13094,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: "#/components/schemas/UUID"
+          $ref: '#/components/schemas/UUID'
       responses:
-        "200":
+        '200':
           description: OK
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PublicAccount"
-        "404":
+                $ref: '#/components/schemas/PublicAccount'
+        '404':
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 not-found:
                   value:
@@ -12941,12 +13117,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        "400":
+        '400':
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
               examples:
                 malformed-request:
                   value:
@@ -12961,10 +13137,776 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: "#/components/schemas/Problem"
+                $ref: '#/components/schemas/Problem'
+  /api/v1/auth/login/code:
+    post:
+      summary: Sign in by the code in a mail
+      description: Answers as /auth/login does. Only the code of the newest mail counts.
+      operationId: signInByCode
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CodeSignInRequest'
+        required: true
+      responses:
+        '200':
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignedIn'
+        '400':
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '401':
+          description: 'invalid-code. second-factor-required: the code is right, but
+            not enough'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                invalid-code:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-code
+                    title: The code is wrong, was used or has expired
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: invalid-code
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                second-factor-required:
+                  value:
+                    type: urn:rechain-dao:problem:second-factor-required
+                    title: The account needs a second factor after the password
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: second-factor-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '404':
+          description: 'not-found: the operators have switched it off'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '429':
+          description: 'too-many-requests: too many failures'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '413':
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '415':
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/auth/login/link:
+    post:
+      summary: Sign in by the link in a mail
+      description: 'Answers as /auth/login does. Also takes the link of an invitation
+        to a person without an account: it creates the account, makes its handle and
+        accepts the invitation.'
+      operationId: signInByLink
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/LinkSignInRequest'
+        required: true
+      responses:
+        '200':
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignedIn'
+        '400':
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '401':
+          description: 'second-factor-required: the link is right, but not enough'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                second-factor-required:
+                  value:
+                    type: urn:rechain-dao:problem:second-factor-required
+                    title: The account needs a second factor after the password
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: second-factor-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '403':
+          description: 'full-sign-in-required: this link signs no one in'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                full-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:full-sign-in-required
+                    title: The link is not enough; sign in
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: full-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '404':
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '409':
+          description: invitation-closed, email-taken, handle-taken, space-closed,
+            space-limit-reached
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                invitation-closed:
+                  value:
+                    type: urn:rechain-dao:problem:invitation-closed
+                    title: The invitation cannot be accepted any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                email-taken:
+                  value:
+                    type: urn:rechain-dao:problem:email-taken
+                    title: The e-mail address belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: email-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                handle-taken:
+                  value:
+                    type: urn:rechain-dao:problem:handle-taken
+                    title: The handle belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: handle-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '410':
+          description: link-closed, with state and kind
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                link-closed:
+                  value:
+                    type: urn:rechain-dao:problem:link-closed
+                    title: The link was used before, has expired or was withdrawn
+                    status: 410
+                    detail: Explains what is wrong with this request.
+                    code: link-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '429':
+          description: 'too-many-requests: hashing is overloaded'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '413':
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '415':
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/auth/login/mail:
+    post:
+      summary: Send me a link and a code to sign in
+      description: The response is the same whether the address has an account or
+        not. Only an account that has confirmed the address gets a mail. Link and
+        code work once, for 15 minutes.
+      operationId: sendSignInMail
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SignInMailRequest'
+        required: true
+      responses:
+        '202':
+          description: Accepted
+        '400':
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '404':
+          description: 'not-found: the operators have switched it off'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '429':
+          description: 'too-many-requests: too many mails were asked for'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '413':
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '415':
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+    get:
+      summary: Whether I can sign in by mail
+      operationId: mailSignInOffer
+      tags:
+      - auth
+      responses:
+        '200':
+          description: The offer
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/MailSignInOffer'
+        '400':
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/auth/password:
+    get:
+      summary: Whether I have a password
+      operationId: passwordState
+      tags:
+      - auth
+      responses:
+        '200':
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PasswordState'
+        '401':
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '403':
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '400':
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - accessToken: []
+    post:
+      summary: Choose my first password
+      description: Needs a sign-in in the last ten minutes.
+      operationId: chooseFirstPassword
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/FirstPasswordRequest'
+        required: true
+      responses:
+        '204':
+          description: Saved
+        '400':
+          description: 'malformed-request: the password cannot be used'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '401':
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '403':
+          description: recent-sign-in-required
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                recent-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:recent-sign-in-required
+                    title: Confirm your password first
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: recent-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '409':
+          description: password-exists
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                password-exists:
+                  value:
+                    type: urn:rechain-dao:problem:password-exists
+                    title: The account has a password
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: password-exists
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '429':
+          description: 'too-many-requests: hashing is overloaded'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '413':
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '415':
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - accessToken: []
+  /api/v1/ballot-links:
+    post:
+      summary: Get an access token for one ballot
+      description: Takes the personal link of a mail about a vote, as often as needed
+        until the vote closes. This changes nothing.
+      operationId: openBallotLink
+      tags:
+      - links
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BallotLinkRequest'
+        required: true
+      responses:
+        '200':
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BallotAccess'
+        '400':
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '403':
+          description: 'full-sign-in-required: the space requires it, or the account
+            has a second factor'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                full-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:full-sign-in-required
+                    title: The link is not enough; sign in
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: full-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '404':
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '410':
+          description: 'link-closed, with state: EXPIRED if the vote is over, else
+            REVOKED'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                link-closed:
+                  value:
+                    type: urn:rechain-dao:problem:link-closed
+                    title: The link was used before, has expired or was withdrawn
+                    status: 410
+                    detail: Explains what is wrong with this request.
+                    code: link-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '413':
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '415':
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
 info:
-  title: "REChain DAO: users and spaces"
-  version: "1"
-  description: "Accounts, sign-in, spaces, members and their voting weights. A query\
-    \ parameter that a route does not know, and a filter without a value, are refused\
-    \ with 400."
+  title: 'REChain DAO: users and spaces'
+  version: '1'
+  description: Accounts, sign-in, spaces, members and their voting weights. A query
+    parameter that a route does not know, and a filter without a value, are refused
+    with 400.

@@ -173,6 +173,8 @@ user-service:
   env:
     # -- Cookies only over TLS; "false" where the gateway is reached without
     DAO_SESSIONS_SECURE_COOKIE: "true"
+    # -- Sign-in by a link or a code from a mail; "false" switches it off
+    DAO_LOGIN_BY_MAIL: "true"
   networkPolicy:
     callers: [gateway, proposal-service, voting-service, notification-service, media-service]
     healthCheckers: [gateway]

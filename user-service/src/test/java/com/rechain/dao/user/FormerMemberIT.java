@@ -131,6 +131,14 @@ class FormerMemberIT {
                         "POST /api/v1/users/me/identities",
                         "DELETE /api/v1/users/me/identities/{id}")
                 .doesNotConcern(
+                        "GET /api/v1/auth/login/mail",
+                        "POST /api/v1/auth/login/mail",
+                        "POST /api/v1/auth/login/code",
+                        "POST /api/v1/auth/login/link",
+                        "GET /api/v1/auth/password",
+                        "POST /api/v1/auth/password",
+                        // BallotLinkIT tries it with a former member.
+                        "POST /api/v1/ballot-links",
                         "POST /api/v1/auth/forgot-password",
                         "POST /api/v1/auth/logout-everywhere",
                         "POST /api/v1/auth/token",

@@ -42,7 +42,8 @@ public final class PublicRoutes {
                         readOnly("/api/v1/users/me/data", USER).with(Priority.EXPORT),
                         plain("/api/v1/operator/**", USER),
                         plain("/api/v1/links/*", USER).unshared(),
-                        // Small pages for the links in mails, and for open invitations.
+                        plain("/api/v1/ballot-links", USER).with(Priority.VOTE).unshared(),
+// Links in mails and open invitations, which lead to the web app.
                         plain("/links/*", USER).unshared(),
                         plain("/invitation-links/*", USER).unshared(),
                         // Where the sign-in provider sends people back to.

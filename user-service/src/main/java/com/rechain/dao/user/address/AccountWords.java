@@ -4,8 +4,9 @@ import com.rechain.dao.user.account.AccountService;
 import com.rechain.dao.user.account.lookup.AccountView;
 import com.rechain.dao.user.link.MailLink;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Optional;
 
 /** The words about an account in mails and on the pages of their links. */
 @ApplicationScoped
@@ -18,13 +19,21 @@ public class AccountWords {
 
     /** The words for a mail to the holder of {@code account}. */
     public static Map<String, String> of(AccountView account) {
-        return Map.of("handle", account.handle(), "displayName", account.displayName());
+        Map<String, String> words = new HashMap<>();
+        words.put("handle", account.handle());
+        words.put("displayName", account.displayName());
+        Optional.ofNullable(account.timeZone()).ifPresent(zone -> words.put("timeZone", zone));
+        return words;
     }
 
     /** The words for the page of {@code link}. */
     public Map<String, String> of(MailLink link) {
-        UUID id = link.accountId();
-        String handle = id == null ? "" : accounts.find(id).map(AccountView::handle).orElse("");
-        return Map.of("address", link.address(), "handle", handle);
+        Optional<AccountView> account =
+                Optional.ofNullable(link.accountId()).flatMap(accounts::find);
+        Map<String, String> words = new HashMap<>();
+        words.put("address", link.address());
+        words.put("handle", account.map(AccountView::handle).orElse(""));
+        account.map(AccountView::locale).ifPresent(locale -> words.put("locale", locale));
+        return words;
     }
 }

@@ -6,5 +6,8 @@ public enum LinkKind {
     RESET_PASSWORD,
     CHANGE_ADDRESS,
     UNDO_ADDRESS_CHANGE,
-    ACCEPT_INVITATION
+    ACCEPT_INVITATION,
+    SIGN_IN,
+    /** Stands behind all links to ballots that one member of one space gets. */
+    BALLOT
 }

@@ -43,6 +43,14 @@ class LinkRows {
                 Sql.of("SELECT * FROM mail_link WHERE id = ?").with(id).first(c, LinkRows::read));
     }
 
+    Optional<StoredLink> newest(UUID accountId, LinkKind kind) {
+        return primary.call(c ->
+                Sql.of(
+                                "SELECT * FROM mail_link WHERE account_id = ? AND kind = ? ORDER BY id DESC LIMIT 1")
+                        .with(accountId, kind)
+                        .first(c, LinkRows::read));
+    }
+
     /** Marks an open link as used; returns false if it is not open any more. */
     boolean use(UUID id, Instant now) {
         return primary.call(c -> Sql.of(USE).with(now, id, now).update(c)) == 1;
@@ -67,6 +75,18 @@ class LinkRows {
 
     void revokeAbout(UUID subjectId, Instant now) {
         primary.call(c -> Sql.of(REVOKE).with(now).add(" AND subject_id = ?", subjectId).update(c));
+    }
+
+    void revokeAbout(UUID subjectId, UUID accountId, LinkKind kind, Instant now) {
+        primary.call(c ->
+                Sql.of(REVOKE)
+                        .with(now)
+                        .add(
+                                " AND account_id = ? AND kind = ? AND subject_id = ?",
+                                accountId,
+                                kind,
+                                subjectId)
+                        .update(c));
     }
 
     /** Revokes all links of the account and removes its addresses from them. */

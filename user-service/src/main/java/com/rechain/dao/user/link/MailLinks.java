@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -120,6 +121,23 @@ public class MailLinks implements AccountClosingStep {
                 .map(StoredLink::link);
     }
 
+    /**
+     * The account's newest link to sign in, if it can still be used and has this code. Older codes
+     * do not count, so that asking for many mails does not make guessing easier.
+     */
+    public Optional<MailLink> openByCode(UUID accountId, String code) {
+        Instant now = clock.instant();
+        return rows.newest(accountId, LinkKind.SIGN_IN)
+                .filter(stored -> stored.stateAt(now) == LinkState.OPEN)
+                .map(StoredLink::link)
+                .filter(link -> tokens.isCode(link.id(), code));
+    }
+
+    /** What the link with this token is for, whatever has become of it. */
+    public Optional<LinkKind> kind(String token) {
+        return find(token).map(stored -> stored.link().kind());
+    }
+
     /** The link with this token, if it was used. */
     public Optional<MailLink> used(String token) {
         Instant now = clock.instant();
@@ -146,6 +164,18 @@ public class MailLinks implements AccountClosingStep {
     @Transactional(TxType.MANDATORY)
     public void revoke(UUID accountId, Set<LinkKind> kinds) {
         rows.revoke(accountId, kinds, clock.instant());
+    }
+
+    /** Revokes the links by which one could sign in to the account, or vote for it. */
+    @Transactional(TxType.MANDATORY)
+    public void endAccess(UUID accountId) {
+        rows.revoke(accountId, List.of(LinkKind.SIGN_IN, LinkKind.BALLOT), clock.instant());
+    }
+
+    /** Revokes the links to the ballots of one space. */
+    @Transactional(TxType.MANDATORY)
+    public void endBallotLinks(UUID spaceId, UUID accountId) {
+        rows.revokeAbout(spaceId, accountId, LinkKind.BALLOT, clock.instant());
     }
 
     /** Revokes the account's open links of the same kind that are newer than {@code link}. */
@@ -175,7 +205,9 @@ public class MailLinks implements AccountClosingStep {
         return rows.find(id)
                 .map(stored ->
                         new MailableLink(
-                                stored.stateAt(clock.instant()), "/links/" + tokens.of(id)));
+                                stored.stateAt(clock.instant()),
+                                "/links/" + tokens.of(id),
+                                stored.link().kind() == LinkKind.SIGN_IN ? tokens.code(id) : null));
     }
 
     private Optional<StoredLink> find(String token) {

@@ -1,12 +1,15 @@
 package com.rechain.dao.user.link;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A link as notification-service puts it into a mail. Only open links are mailed.
  *
  * @param path follows the public address of the platform
+ * @param code can be typed instead of opening the link; null unless the link signs in
  */
-public record MailableLink(LinkState state, String path) {
-    /** Leaves the path out, so that no log has the token. */
+public record MailableLink(LinkState state, String path, @Nullable String code) {
+    /** Leaves path and code out, so that no log has them. */
     @Override
     public String toString() {
         return "MailableLink[" + state + "]";

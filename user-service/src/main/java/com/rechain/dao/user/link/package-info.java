@@ -1,7 +1,7 @@
 /**
  * Links in mails. {@link com.rechain.dao.user.link.MailLinks} stores a link and requests its mail
- * in one transaction. {@link com.rechain.dao.user.link.page} shows a page with one button for the
- * link. Opening the page changes nothing. The button runs the {@link
+ * in one transaction. {@link com.rechain.dao.user.link.page} tells the web app what a link is for,
+ * which changes nothing. The button on its page runs the {@link
  * com.rechain.dao.user.link.action.LinkAction} for the link's kind, which other features implement.
  */
 @NullMarked

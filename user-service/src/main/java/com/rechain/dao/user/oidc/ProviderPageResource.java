@@ -2,11 +2,11 @@ package com.rechain.dao.user.oidc;
 
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.account.lookup.AccountView;
-import com.rechain.dao.user.link.page.PageHtml;
-import com.rechain.dao.user.link.page.PageResponses;
-import com.rechain.dao.user.link.page.PageTexts;
 import com.rechain.dao.user.login.cookie.KnownDevices;
 import com.rechain.dao.user.login.cookie.SignedInResponses;
+import com.rechain.dao.user.oidc.page.PageHtml;
+import com.rechain.dao.user.oidc.page.PageResponses;
+import com.rechain.dao.user.oidc.page.PageTexts;
 import com.rechain.dao.user.oidc.proof.SignInCookie;
 import com.rechain.dao.user.oidc.provider.IdentityProvider;
 import com.rechain.dao.user.oidc.signin.ProviderSignInOutcome.Refused;
@@ -31,7 +31,6 @@ import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.Response;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -93,7 +92,7 @@ public class ProviderPageResource {
             return refused(BAD_REQUEST, texts, texts.get(TEXTS + ".canceled"));
         }
         Map<String, String> words = Map.of("provider", name.get());
-        return PageResponses.of(200, new PageHtml(texts).form(TEXTS, List.of(), words, null));
+        return PageResponses.of(200, new PageHtml(texts).form(TEXTS, words));
     }
 
     @POST

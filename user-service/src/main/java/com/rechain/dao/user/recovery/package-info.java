@@ -1,7 +1,6 @@
 /**
- * Forgotten passwords. {@link com.rechain.dao.user.recovery.PasswordResets} mails a link to a
- * confirmed address, and {@link com.rechain.dao.user.recovery.ResetPasswordAction} sets the new
- * password. Neither the response nor its time tells whether an account exists.
+ * Passwords for people who know none: by a link in a mail if it was forgotten, and after a sign-in
+ * if the account never had one.
  */
 @NullMarked
 package com.rechain.dao.user.recovery;

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.paging.Cursor;
 import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.security.session.EndedSessions;
 import com.rechain.dao.user.account.AccountClosingStep;
+import com.rechain.dao.user.link.MailLinks;
 import com.rechain.dao.user.security.SecurityLog;
 import com.rechain.dao.user.session.RefreshDecision.Rotate;
 import com.rechain.dao.user.session.RefreshDecision.RotateAgain;
@@ -36,6 +37,7 @@ public class SessionService implements AccountClosingStep {
     private final RecentlyEndedSessions recentlyEnded;
     private final EndedSessions ended;
     private final TransactionSynchronizationRegistry transactions;
+    private final MailLinks links;
     private final SessionConfig config;
     private final SecurityLog log;
     private final Clock clock;
@@ -45,6 +47,7 @@ public class SessionService implements AccountClosingStep {
             RecentlyEndedSessions recentlyEnded,
             EndedSessions ended,
             TransactionSynchronizationRegistry transactions,
+            MailLinks links,
             SessionConfig config,
             SecurityLog log,
             Clock clock) {
@@ -52,6 +55,7 @@ public class SessionService implements AccountClosingStep {
         this.recentlyEnded = recentlyEnded;
         this.ended = ended;
         this.transactions = transactions;
+        this.links = links;
         this.config = config;
         this.log = log;
         this.clock = clock;
@@ -140,10 +144,14 @@ public class SessionService implements AccountClosingStep {
                 .ifPresent(session -> revoke(session, reason, clock.instant()));
     }
 
-    /** Ends all open sessions of the account except {@code kept}. */
+    /**
+     * Ends all open sessions of the account except {@code kept}, and the links in mails that give
+     * access to it.
+     */
     @Transactional
     public void endAll(UUID accountId, @Nullable UUID kept, EndReason reason) {
         Instant now = clock.instant();
+        links.endAccess(accountId);
         sessions.openOf(accountId, now).stream()
                 .map(Session::id)
                 .filter(id -> !id.equals(kept))

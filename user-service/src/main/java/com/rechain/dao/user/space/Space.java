@@ -47,6 +47,9 @@ public class Space {
     @Column(name = "joining")
     private Joining joining;
 
+    @Column(name = "ballot_links")
+    private boolean ballotLinks;
+
     @Enumerated(EnumType.STRING)
     @Column(name = "template")
     private @Nullable SpaceTemplate template;
@@ -88,6 +91,7 @@ public class Space {
         space.about = values.about();
         space.visibility = values.visibility();
         space.joining = values.joining();
+        space.ballotLinks = true;
         space.template = values.template();
         space.status = SpaceStatus.ACTIVE;
         space.joinWithoutWeight = values.joinWithoutWeight();
@@ -107,6 +111,7 @@ public class Space {
                 change.joinWithoutWeight() == null ? joinWithoutWeight : change.joinWithoutWeight();
         visibility = change.visibility() == null ? visibility : change.visibility();
         joining = change.joining() == null ? joining : change.joining();
+        ballotLinks = change.ballotLinks() == null ? ballotLinks : change.ballotLinks();
         updatedAt = now;
     }
 
@@ -144,6 +149,7 @@ public class Space {
                 cover,
                 visibility,
                 joining,
+                ballotLinks,
                 status,
                 isClosed(),
                 closedReason,

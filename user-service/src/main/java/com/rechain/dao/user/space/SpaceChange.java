@@ -26,6 +26,8 @@ public record SpaceChange(
                 @Nullable Boolean joinWithoutWeight,
         @Schema(examples = "UNLISTED") @Nullable Visibility visibility,
         @Schema(examples = "REQUEST") @Nullable Joining joining,
+        @Schema(examples = "false", description = "False requires a full sign-in to vote")
+                @Nullable Boolean ballotLinks,
         @Schema(
                         implementation = String.class,
                         nullable = true,

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.security.AccessTokenVerifier;
+import com.rechain.dao.platform.security.BallotGrant;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -61,6 +62,23 @@ public class AccessTokens {
         JwtClaims claims = claims(userId, handle, programTokenId);
         claims.setAudience(PROGRAM_AUDIENCE);
         claims.setStringClaim(SCOPE_CLAIM, scope);
+        return sign(claims);
+    }
+
+    /**
+     * A signed token that reads one proposal and votes on it. Like that of a program, it is refused
+     * by a verifier that does not know its scope.
+     *
+     * @param linkId takes the place of the session, so that revoking the link ends the access
+     * @throws ProblemException {@code unavailable} while there is no key to sign with
+     */
+    public String issueForBallot(
+            UUID userId, String handle, UUID linkId, UUID proposalId, Instant expiresAt) {
+        JwtClaims claims = claims(userId, handle, linkId);
+        claims.setAudience(PROGRAM_AUDIENCE);
+        claims.setStringClaim(SCOPE_CLAIM, BallotGrant.SCOPE);
+        claims.setStringClaim(BallotGrant.PROPOSAL_CLAIM, proposalId.toString());
+        claims.setExpirationTime(NumericDate.fromSeconds(expiresAt.getEpochSecond()));
         return sign(claims);
     }
 

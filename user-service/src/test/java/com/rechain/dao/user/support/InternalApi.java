@@ -57,6 +57,14 @@ public record InternalApi(String secret) {
         return request().post("/internal/v1/links/{id}", id);
     }
 
+    /** Asks for the personal links to the ballots of these people. */
+    public Response ballotLinks(UUID space, UUID proposal, List<UUID> people) {
+        return request()
+                .contentType("application/json")
+                .body(Map.of("spaceId", space, "proposalId", proposal, "accountIds", people))
+                .post("/internal/v1/ballot-links");
+    }
+
     public Response contacts(List<UUID> ids) {
         return request()
                 .contentType("application/json")

@@ -81,6 +81,9 @@ class AccessTokenVerifierTest {
                 Arguments.of(
                         "for a program with an unknown scope",
                         valid().claim("aud", "rechain-dao-api-programs").claim("scope", "all")),
+                Arguments.of(
+                        "for a ballot without a proposal",
+                        valid().claim("aud", "rechain-dao-api-programs").claim("scope", "ballot")),
                 Arguments.of("without an audience", valid().claim("aud", null)),
                 Arguments.of("for an empty list", valid().claim("aud", List.of())),
                 Arguments.of("an id token", valid().header("typ", "JWT")),

@@ -71,6 +71,7 @@ public class ChangeAddressAction implements LinkAction {
     private void change(AccountView before, EmailAddress address) {
         // These links were sent to the old address, or would bring it back.
         links.revoke(before.id(), Set.of(LinkKind.CONFIRM_ADDRESS, LinkKind.RESET_PASSWORD));
+        links.endAccess(before.id());
         addresses.give(before.id(), address);
         if (!before.email().equals(address.text())) {
             tellBoth(before, address);

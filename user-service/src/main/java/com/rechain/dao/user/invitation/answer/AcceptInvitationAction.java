@@ -3,6 +3,8 @@ package com.rechain.dao.user.invitation.answer;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.user.account.AccountService;
+import com.rechain.dao.user.account.lookup.AccountView;
 import com.rechain.dao.user.directory.line.PersonReference;
 import com.rechain.dao.user.invitation.Invitation;
 import com.rechain.dao.user.invitation.InvitationKind;
@@ -19,39 +21,50 @@ import com.rechain.dao.user.invitation.office.GuestLookup;
 import com.rechain.dao.user.invitation.office.GuestLookup.Guest;
 import com.rechain.dao.user.link.LinkKind;
 import com.rechain.dao.user.link.MailLink;
-import com.rechain.dao.user.link.action.LinkAction;
 import com.rechain.dao.user.link.action.LinkAnswers;
 import com.rechain.dao.user.link.action.LinkField;
 import com.rechain.dao.user.link.action.LinkOutcome;
 import com.rechain.dao.user.link.action.LinkOutcome.Done;
 import com.rechain.dao.user.link.action.LinkOutcome.Refused;
 import com.rechain.dao.user.link.action.LinkOutcome.Spent;
+import com.rechain.dao.user.link.action.SignInAction;
+import com.rechain.dao.user.login.throttle.LoginConfig;
+import com.rechain.dao.user.membership.roster.MemberView;
 import com.rechain.dao.user.password.PasswordHash;
 import com.rechain.dao.user.security.SecurityLog;
 import com.rechain.dao.user.space.SpaceService;
 import com.rechain.dao.user.space.lookup.SpaceKey;
 import com.rechain.dao.user.space.lookup.SpaceView;
+import com.rechain.dao.user.text.Handle;
 import com.rechain.dao.user.text.email.EmailAddress;
 import com.rechain.dao.user.web.Client;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts the invitation that a mail has brought. The account that has confirmed the address
  * becomes a member. If there is none, the person creates one on the page, unless the invitation is
  * for an account. An account that only claims the address gets nothing: everyone can register with
  * the address of someone else.
+ *
+ * <p>The link signs in to a new account only. It is valid for weeks and gets forwarded, so it must
+ * not open an account that exists.
  */
 @ApplicationScoped
-public class AcceptInvitationAction implements LinkAction {
+public class AcceptInvitationAction implements SignInAction {
     private final InvitationAnswers answering;
     private final NewcomerRegistration newcomers;
     private final SpaceService spaces;
+    private final AccountService accounts;
+    private final LoginConfig login;
     private final Primary primary;
     private final SecurityLog log;
 
@@ -59,11 +72,15 @@ public class AcceptInvitationAction implements LinkAction {
             InvitationAnswers answering,
             NewcomerRegistration newcomers,
             SpaceService spaces,
+            AccountService accounts,
+            LoginConfig login,
             Primary primary,
             SecurityLog log) {
         this.answering = answering;
         this.newcomers = newcomers;
         this.spaces = spaces;
+        this.accounts = accounts;
+        this.login = login;
         this.primary = primary;
         this.log = log;
     }
@@ -75,48 +92,114 @@ public class AcceptInvitationAction implements LinkAction {
 
     @Override
     public List<LinkField> fields(MailLink link) {
-        return invitation(link)
-                        .filter(found -> isForAccount(found) || holder(found, link).isPresent())
-                        .isPresent()
-                ? List.of()
-                : List.of(LinkField.DISPLAY_NAME, LinkField.HANDLE, LinkField.PASSWORD);
+        return ofNewcomer(link).isPresent()
+                ? List.of(LinkField.DISPLAY_NAME, LinkField.HANDLE, LinkField.PASSWORD)
+                : List.of();
+    }
+
+    @Override
+    public Optional<List<LinkField>> signInFields(MailLink link) {
+        return ofNewcomer(link)
+                .map(invitation -> {
+                    List<LinkField> fields = new ArrayList<>();
+                    if (invitation.offer().name() == null) {
+                        fields.add(LinkField.DISPLAY_NAME);
+                    }
+                    if (!login.byMail()) {
+                        fields.add(LinkField.PASSWORD);
+                    }
+                    return fields;
+                });
     }
 
     @Override
     public Map<String, String> words(MailLink link) {
-        String space =
-                invitation(link)
-                        .flatMap(found -> spaces.find(new SpaceKey.ById(found.spaceId())))
-                        .map(SpaceView::name)
-                        .orElse("");
-        return Map.of("space", space, "address", link.address());
+        Map<String, @Nullable String> words =
+                new HashMap<>(Map.of("address", link.address(), "space", ""));
+        invitation(link)
+                .ifPresent(invitation -> {
+                    SpaceView space =
+                            spaces.find(new SpaceKey.ById(invitation.spaceId())).orElseThrow();
+                    Optional<AccountView> holder = holder(invitation, link).flatMap(accounts::find);
+                    words.put("space", space.name());
+                    words.put("spaceId", space.id().toString());
+                    words.put("slug", space.slug());
+                    words.put("message", invitation.offer().message());
+                    words.put(
+                            "invitedBy",
+                            accounts.findActive(invitation.invitedBy())
+                                    .map(AccountView::displayName)
+                                    .orElse(null));
+                    words.put("handle", holder.map(AccountView::handle).orElse(null));
+                    words.put("name", invitation.offer().name());
+                    words.put(
+                            "locale",
+                            holder.map(AccountView::locale).orElse(invitation.offer().locale()));
+                });
+        Map<String, String> known = new HashMap<>();
+        words.forEach(
+                (name, word) -> Optional.ofNullable(word).ifPresent(text -> known.put(name, text)));
+        return known;
     }
 
     @Override
     public LinkOutcome perform(MailLink link, LinkAnswers answers, Client client) {
         Invitation invitation = invitation(link).orElse(null);
-        EmailAddress address = EmailAddress.parse(link.address()).orElse(null);
-        if (invitation == null || address == null) {
+        if (invitation == null) {
             return new Spent();
         }
         Optional<UUID> holder = holder(invitation, link);
-        if (holder.isPresent()) {
-            return accept(link, invitation, holder::get);
-        }
-        if (isForAccount(invitation)) {
+        if (holder.isEmpty() && isForAccount(invitation)) {
             return new Spent();
         }
-        return switch (InvitedNewcomer.read(answers, address)) {
-            case Reading.Mistaken(Problem problem) -> new Refused(problem);
+        return switch (holder.isPresent()
+                ? accept(link, invitation, holder::get)
+                : register(link, invitation, answers, true)) {
+            case Proof.Holder _ -> new Done();
+            case Proof.Refused(Problem problem) -> new Refused(problem);
+            case Proof.Spent() -> new Spent();
+        };
+    }
+
+    @Override
+    public Proof prove(MailLink link, LinkAnswers answers) {
+        return ofNewcomer(link)
+                .map(invitation ->
+                        register(link, invitation, completed(answers, invitation), !login.byMail()))
+                .orElseGet(Proof.Spent::new);
+    }
+
+    /**
+     * The answers, with name and language of the invitation where they have none, and with a
+     * handle.
+     */
+    private LinkAnswers completed(LinkAnswers answers, Invitation invitation) {
+        String name =
+                answers.displayName() == null ? invitation.offer().name() : answers.displayName();
+        return new LinkAnswers(
+                answers.password(),
+                newcomers.handleFor(name).map(Handle::text).orElse(null),
+                name,
+                answers.locale() == null ? invitation.offer().locale() : answers.locale());
+    }
+
+    private Proof register(
+            MailLink link, Invitation invitation, LinkAnswers answers, boolean needsPassword) {
+        EmailAddress address = EmailAddress.parse(link.address()).orElse(null);
+        if (address == null) {
+            return new Proof.Spent();
+        }
+        return switch (InvitedNewcomer.read(answers, address, needsPassword)) {
+            case Reading.Mistaken(Problem problem) -> new Proof.Refused(problem);
             case Reading.Complete(InvitedNewcomer newcomer) ->
                     newcomers
                             .flaw(newcomer)
-                            .<LinkOutcome>map(Refused::new)
+                            .<Proof>map(Proof.Refused::new)
                             .orElseGet(() -> register(link, invitation, newcomer));
         };
     }
 
-    private LinkOutcome register(MailLink link, Invitation invitation, InvitedNewcomer newcomer) {
+    private Proof register(MailLink link, Invitation invitation, InvitedNewcomer newcomer) {
         PasswordHash hash = newcomers.hash(newcomer);
         return accept(
                 link,
@@ -129,25 +212,26 @@ public class AcceptInvitationAction implements LinkAction {
     }
 
     /** Uses the link and accepts the invitation, both or neither. */
-    private LinkOutcome accept(MailLink link, Invitation invitation, Supplier<UUID> account) {
+    private Proof accept(MailLink link, Invitation invitation, Supplier<UUID> account) {
         try {
             return QuarkusTransaction.requiringNew()
                     .call(() ->
                             answering
                                     .acceptMailed(link, invitation, account)
                                     .map(AcceptInvitationAction::outcome)
-                                    .orElseGet(Spent::new));
+                                    .orElseGet(Proof.Spent::new));
         } catch (AnswerRefused refused) {
-            return new Refused(refused.problem());
+            return new Proof.Refused(refused.problem());
         } catch (ProblemException refused) {
             // The space is closed or full.
-            return new Refused(refused.problem());
+            return new Proof.Refused(refused.problem());
         }
     }
 
-    private static LinkOutcome outcome(AnswerOutcome outcome) {
+    private static Proof outcome(AnswerOutcome outcome) {
         return switch (outcome) {
-            case Joined _, AlreadyMember _ -> new Done();
+            case Joined(MemberView member) -> new Proof.Holder(member.userId());
+            case AlreadyMember(MemberView member) -> new Proof.Holder(member.userId());
             case Banned _ -> throw new AnswerRefused(AnswerResponses.banned());
             case Closed _, Declined _, NeedsOwnInvitation _, UnknownInvitation _ ->
                     throw new AnswerRefused(AnswerResponses.closed());
@@ -157,6 +241,12 @@ public class AcceptInvitationAction implements LinkAction {
     private Optional<Invitation> invitation(MailLink link) {
         return Optional.ofNullable(link.subjectId())
                 .flatMap(id -> primary.call(c -> InvitationRows.find(c, id)));
+    }
+
+    /** The invitation of the link, if the person has no account yet. */
+    private Optional<Invitation> ofNewcomer(MailLink link) {
+        return invitation(link)
+                .filter(found -> !isForAccount(found) && holder(found, link).isEmpty());
     }
 
     private static boolean isForAccount(Invitation invitation) {

@@ -10,14 +10,15 @@ import com.rechain.dao.user.text.Handle;
 import com.rechain.dao.user.text.LanguageTag;
 import com.rechain.dao.user.text.email.EmailAddress;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an invited person without an account has filled in.
  *
  * @param account what the account is registered with
- * @param password not checked yet
+ * @param password not checked yet; null if the person signs in by mail
  */
-record InvitedNewcomer(NewAccount account, String password) {
+record InvitedNewcomer(NewAccount account, @Nullable String password) {
     private static final TextRule NAME = TextRule.line(1, 100);
 
     /** The result of reading the answers. */
@@ -28,7 +29,7 @@ record InvitedNewcomer(NewAccount account, String password) {
         record Mistaken(Problem problem) implements Reading {}
     }
 
-    static Reading read(LinkAnswers answers, EmailAddress address) {
+    static Reading read(LinkAnswers answers, EmailAddress address, boolean needsPassword) {
         Handle handle =
                 answers.handle() == null ? null : Handle.parse(answers.handle()).orElse(null);
         if (handle == null) {
@@ -40,7 +41,7 @@ record InvitedNewcomer(NewAccount account, String password) {
             return mistake(
                     "displayName", "must have 1 to 100 characters and no control characters");
         }
-        if (answers.password() == null) {
+        if (needsPassword && answers.password() == null) {
             return mistake("password", "must not be null");
         }
         String locale = answers.locale();

@@ -2,6 +2,7 @@ package com.rechain.dao.user.invitation.answer;
 
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.UserProblem;
+import com.rechain.dao.user.account.AccountService;
 import com.rechain.dao.user.account.AddressOwnership;
 import com.rechain.dao.user.account.lookup.AccountView;
 import com.rechain.dao.user.credential.RegistrationOutcome.EmailTaken;
@@ -13,12 +14,17 @@ import com.rechain.dao.user.link.MailLinks;
 import com.rechain.dao.user.password.PasswordHash;
 import com.rechain.dao.user.password.PasswordHasher;
 import com.rechain.dao.user.password.policy.PasswordPolicy;
+import com.rechain.dao.user.text.Handle;
+import com.rechain.dao.user.text.HandleProposal;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates accounts for invited people. A link in a mail has proved their address already, so they
@@ -26,6 +32,9 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class NewcomerRegistration {
+    private static final int NUMBERS = 1_000_000;
+
+    private final AccountService accounts;
     private final RegistrationService registration;
     private final AddressOwnership addresses;
     private final PasswordPolicy policy;
@@ -33,11 +42,13 @@ class NewcomerRegistration {
     private final MailLinks links;
 
     NewcomerRegistration(
+            AccountService accounts,
             RegistrationService registration,
             AddressOwnership addresses,
             PasswordPolicy policy,
             PasswordHasher hasher,
             MailLinks links) {
+        this.accounts = accounts;
         this.registration = registration;
         this.addresses = addresses;
         this.policy = policy;
@@ -47,13 +58,23 @@ class NewcomerRegistration {
 
     /** Why the newcomer's password cannot be used; empty if it can. */
     Optional<Problem> flaw(InvitedNewcomer newcomer) {
-        return policy.flawOf(newcomer.password(), newcomer.names())
+        return Optional.ofNullable(newcomer.password())
+                .flatMap(password -> policy.flawOf(password, newcomer.names()))
                 .map(flaw -> flaw.problem("password"));
     }
 
     /** Call it before the transaction: the password may have to wait in the queue. */
-    PasswordHash hash(InvitedNewcomer newcomer) {
-        return hasher.hash(newcomer.password());
+    @Nullable PasswordHash hash(InvitedNewcomer newcomer) {
+        String password = newcomer.password();
+        return password == null ? null : hasher.hash(password);
+    }
+
+    /** A free handle. It is not made of the address, which other members do not see. */
+    Optional<Handle> handleFor(@Nullable String name) {
+        return accounts.firstFree(
+                HandleProposal.of(
+                        Stream.<@Nullable String>of(name),
+                        ThreadLocalRandom.current().nextInt(NUMBERS)));
     }
 
     /**
@@ -62,7 +83,7 @@ class NewcomerRegistration {
      * @throws AnswerRefused if the handle or the address belongs to another account
      */
     @Transactional(TxType.MANDATORY)
-    UUID register(InvitedNewcomer newcomer, PasswordHash hash) {
+    UUID register(InvitedNewcomer newcomer, @Nullable PasswordHash hash) {
         UUID account = registerUnconfirmed(newcomer, hash);
         if (addresses.isTaken(account, newcomer.account().email())) {
             throw new AnswerRefused(emailTaken());
@@ -79,7 +100,7 @@ class NewcomerRegistration {
      * @throws AnswerRefused if the handle or the address belongs to another account
      */
     @Transactional(TxType.MANDATORY)
-    UUID registerUnconfirmed(InvitedNewcomer newcomer, PasswordHash hash) {
+    UUID registerUnconfirmed(InvitedNewcomer newcomer, @Nullable PasswordHash hash) {
         return switch (registration.register(newcomer.account(), hash)) {
             case Registered(AccountView account) -> account.id();
             case EmailTaken() -> throw new AnswerRefused(emailTaken());

@@ -88,7 +88,7 @@ public class OpenLinkJoining {
                             .with("This is not an e-mail address.")
                             .because("email", "email", "is not an e-mail address"));
         }
-        return switch (InvitedNewcomer.read(answers, address.get())) {
+        return switch (InvitedNewcomer.read(answers, address.get(), true)) {
             case Reading.Mistaken(Problem problem) -> new Refused(problem);
             case Reading.Complete(InvitedNewcomer newcomer) ->
                     newcomers

@@ -1,7 +1,4 @@
-/**
- * The page that an open invitation link leads to, until the web app has one. Opening it changes
- * nothing.
- */
+/** The address that open invitation links have, which leads to the web app. */
 @NullMarked
 package com.rechain.dao.user.invitation.page;
 

@@ -8,8 +8,7 @@ import java.util.Map;
 
 /**
  * Does what a link was mailed for, when its button is pressed. Each kind of link has one
- * implementation, a CDI bean. The texts of its page are in {@code texts*.properties} of the package
- * {@code com.rechain.dao.user.link.page}, under the name of the kind.
+ * implementation, a CDI bean. The web app has a page for each kind.
  */
 public interface LinkAction {
     /** The kind of links that it is for. */
@@ -20,7 +19,10 @@ public interface LinkAction {
         return List.of();
     }
 
-    /** The words for the placeholders in the texts of the page, such as {@code handle}. */
+    /**
+     * The words for the placeholders in the texts of the page, such as {@code handle}, and its
+     * {@code locale} if that is known.
+     */
     default Map<String, String> words(MailLink link) {
         return Map.of();
     }

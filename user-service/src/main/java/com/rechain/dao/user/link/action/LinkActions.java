@@ -1,6 +1,10 @@
 package com.rechain.dao.user.link.action;
 
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.user.UserProblem;
 import com.rechain.dao.user.link.LinkKind;
+import com.rechain.dao.user.link.LinkState;
 import com.rechain.dao.user.link.MailLink;
 import com.rechain.dao.user.link.MailLinks;
 import io.quarkus.arc.All;
@@ -26,6 +30,25 @@ public class LinkActions {
     public Optional<OpenLink> open(String token) {
         return links.open(token)
                 .flatMap(link -> action(link.kind()).map(action -> new OpenLink(link, action)));
+    }
+
+    /** Why the link with this token cannot be used. */
+    public Problem closed(String token) {
+        LinkState state = links.state(token).orElse(null);
+        LinkKind kind = links.kind(token).orElse(null);
+        if (state == null || kind == null) {
+            return PlatformProblem.NOT_FOUND.with("There is no such link.");
+        }
+        // A link may be open and still lead nowhere, as when its account was closed.
+        LinkState shown = state == LinkState.OPEN ? LinkState.REVOKED : state;
+        String next =
+                state == LinkState.USED
+                        ? "It has done what it was for. There is nothing left to do."
+                        : "Ask for another mail if you still need the link.";
+        return UserProblem.LINK_CLOSED
+                .with(next)
+                .and("state", shown.name())
+                .and("kind", kind.name());
     }
 
     private Optional<LinkAction> action(LinkKind kind) {

@@ -1,12 +1,8 @@
 package com.rechain.dao.user.link.page;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.user.UserProblem;
-import com.rechain.dao.user.link.LinkState;
 import com.rechain.dao.user.link.MailLink;
-import com.rechain.dao.user.link.MailLinks;
 import com.rechain.dao.user.link.action.LinkActions;
 import com.rechain.dao.user.link.action.LinkActions.OpenLink;
 import com.rechain.dao.user.link.action.LinkAnswers;
@@ -40,11 +36,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 public class LinkResource {
     private final LinkActions actions;
-    private final MailLinks links;
 
-    LinkResource(LinkActions actions, MailLinks links) {
+    LinkResource(LinkActions actions) {
         this.actions = actions;
-        this.links = links;
     }
 
     @GET
@@ -53,7 +47,7 @@ public class LinkResource {
             responseCode = "200",
             content = @Content(schema = @Schema(implementation = LinkView.class)))
     @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(responseCode = "410", description = "link-closed")
+    @APIResponse(responseCode = "410", description = "link-closed, with state and kind")
     public Response show(@PathParam("token") String token) {
         return actions.open(token)
                 .map(open -> Unstored.ok(LinkView.of(open)))
@@ -74,7 +68,7 @@ public class LinkResource {
     @APIResponse(
             responseCode = "409",
             description = "email-taken: another account has confirmed the address meanwhile")
-    @APIResponse(responseCode = "410", description = "link-closed")
+    @APIResponse(responseCode = "410", description = "link-closed, with state and kind")
     @APIResponse(responseCode = "429", description = "too-many-requests: hashing is overloaded")
     public Response use(
             @PathParam("token") String token,
@@ -93,20 +87,6 @@ public class LinkResource {
     }
 
     private Response closed(String token) {
-        return links.state(token)
-                .map(LinkResource::closed)
-                .orElseGet(() ->
-                        ProblemResponses.of(
-                                PlatformProblem.NOT_FOUND.with("There is no such link.")));
-    }
-
-    private static Response closed(LinkState state) {
-        // A link may be open and still lead nowhere, as when its account was closed.
-        LinkState shown = state == LinkState.OPEN ? LinkState.REVOKED : state;
-        String next =
-                state == LinkState.USED
-                        ? "It has done what it was for. There is nothing left to do."
-                        : "Ask for another mail if you still need the link.";
-        return ProblemResponses.of(UserProblem.LINK_CLOSED.with(next).and("state", shown.name()));
+        return ProblemResponses.of(actions.closed(token));
     }
 }

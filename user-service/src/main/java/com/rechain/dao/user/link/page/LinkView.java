@@ -3,6 +3,7 @@ package com.rechain.dao.user.link.page;
 import com.rechain.dao.user.link.LinkKind;
 import com.rechain.dao.user.link.action.LinkActions.OpenLink;
 import com.rechain.dao.user.link.action.LinkField;
+import com.rechain.dao.user.link.action.SignInAction;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,10 @@ public record LinkView(
         Instant expiresAt,
         @Schema(description = "What has to be sent with the request that uses the link")
                 List<String> fields,
+        @Schema(
+                        description =
+                                "What has to be sent to POST /auth/login/link, which uses the link and signs in; null if this link signs no one in")
+                @Nullable List<String> signInFields,
         @Schema(description = "Words for the text of the page, such as handle")
                 Map<String, String> words) {
     static LinkView of(OpenLink open) {
@@ -28,7 +33,14 @@ public record LinkView(
                 open.link().address(),
                 open.link().subjectId(),
                 open.link().expiresAt(),
-                open.action().fields(open.link()).stream().map(LinkField::parameter).toList(),
+                names(open.action().fields(open.link())),
+                open.action() instanceof SignInAction action
+                        ? action.signInFields(open.link()).map(LinkView::names).orElse(null)
+                        : null,
                 open.action().words(open.link()));
+    }
+
+    private static List<String> names(List<LinkField> fields) {
+        return fields.stream().map(LinkField::parameter).toList();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Links over HTTP: small pages without scripts that work on their own, and the same as JSON for the
- * web app. Opening a link changes nothing, because mail programs open links by themselves.
+ * Links over HTTP: as JSON for the web app, and the addresses in mails, which lead there. Opening a
+ * link changes nothing, because mail programs open links by themselves.
  */
 @NullMarked
 package com.rechain.dao.user.link.page;

@@ -124,7 +124,8 @@ public class SessionTokenResource {
     @Authenticated
     @Operation(
             summary = "Sign out everywhere",
-            description = "Ends all my sessions, also this one.")
+            description =
+                    "Ends all my sessions, also this one, and the links in mails by which I can sign in or vote.")
     @APIResponse(responseCode = "204", description = "Signed out")
     @APIResponse(responseCode = "401", description = "unauthenticated")
     public Response logoutEverywhere() {

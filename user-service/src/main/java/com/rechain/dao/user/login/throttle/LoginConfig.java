@@ -6,9 +6,19 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
 
-/** How often clients and people can do what is limited, above all try passwords. */
+/**
+ * How people sign in, and how often clients and people can do what is limited, above all try
+ * passwords.
+ */
 @ConfigMapping(prefix = "dao.login")
 public interface LoginConfig {
+    /**
+     * Whether people can sign in by a link or a code from a mail. If not, invited people choose a
+     * password.
+     */
+    @WithDefault("true")
+    boolean byMail();
+
     /** Failures of one client on one account: typing errors, or guessing one person's password. */
     @WithDefault("10")
     @Min(1)

@@ -2,6 +2,7 @@ package com.rechain.dao.user.membership.roster;
 
 import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.user.link.MailLinks;
 import com.rechain.dao.user.operator.audit.AuditKind;
 import com.rechain.dao.user.operator.audit.AuditLog;
 import com.rechain.dao.user.operator.audit.AuditLog.Subject;
@@ -26,6 +27,7 @@ public class RosterChanges {
     private final WeightLedger ledger;
     private final Primary primary;
     private final Outbox outbox;
+    private final MailLinks links;
     private final AuditLog log;
 
     RosterChanges(
@@ -33,11 +35,13 @@ public class RosterChanges {
             WeightLedger ledger,
             Primary primary,
             Outbox outbox,
+            MailLinks links,
             AuditLog log) {
         this.memberships = memberships;
         this.ledger = ledger;
         this.primary = primary;
         this.outbox = outbox;
+        this.links = links;
         this.log = log;
     }
 
@@ -78,6 +82,8 @@ public class RosterChanges {
             memberships
                     .find(membership.spaceId(), membership.accountId())
                     .ifPresent(before -> audit(before.role(), membership, reason));
+        } else {
+            links.endBallotLinks(membership.spaceId(), membership.accountId());
         }
         memberships.update(membership, reason.effectiveAt());
         // Leaving is recorded even if the weight was 0, because it ends delegations.

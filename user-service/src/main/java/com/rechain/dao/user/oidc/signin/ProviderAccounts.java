@@ -15,6 +15,7 @@ import com.rechain.dao.user.oidc.identity.LinkedIdentities;
 import com.rechain.dao.user.oidc.provider.ProviderClaims;
 import com.rechain.dao.user.security.SecurityLog;
 import com.rechain.dao.user.text.Handle;
+import com.rechain.dao.user.text.HandleProposal;
 import com.rechain.dao.user.text.email.EmailAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -24,6 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the account of a person who signs in with the provider, or creates one. An address that the
@@ -75,11 +78,16 @@ class ProviderAccounts {
 
     private AccountView create(ProviderClaims claims) {
         int number = ThreadLocalRandom.current().nextInt(NUMBERS);
+        EmailAddress address = claims.address();
+        Stream<@Nullable String> names =
+                Stream.of(
+                        claims.username(),
+                        address == null ? null : address.text(),
+                        claims.displayName());
         Handle handle =
-                accounts.firstFree(HandleProposal.of(claims, number))
+                accounts.firstFree(HandleProposal.of(names, number))
                         .orElseThrow(TakenMeanwhile::new);
         String name = Objects.requireNonNullElse(claims.displayName(), handle.text());
-        EmailAddress address = claims.address();
         AccountView account =
                 address == null
                         ? accounts.registerWithoutAddress(handle, name, claims.locale())

@@ -20,15 +20,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the ended sessions, and the revoked tokens of programs, whose access tokens have not
- * expired yet.
+ * Lists the ended sessions, and the revoked tokens of programs and ballot links, whose access
+ * tokens have not expired yet.
  */
 @ApplicationScoped
 public class RecentlyEndedSessions implements EndedSessionsSource {
-    // The access tokens of a program name its token where those of a person name the session.
+    // Access tokens name the program's token or the link where those of a person name the session.
     private static final String ENDED =
             "SELECT id FROM session WHERE revoked_at >= ?"
-                    + " UNION ALL SELECT id FROM program_token WHERE revoked_at >= ?";
+                    + " UNION ALL SELECT id FROM program_token WHERE revoked_at >= ?"
+                    + " UNION ALL SELECT id FROM mail_link WHERE kind = 'BALLOT' AND revoked_at >= ?";
 
     /** The longest time between setting {@code revoked_at} and the commit of that transaction. */
     private static final Duration LONGEST_COMMIT = Duration.ofSeconds(30);
@@ -62,7 +63,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     /** Reads the replica if the primary is down. No session can end then, so none is missing. */
     private List<UUID> find(Instant from) {
         SqlFunction<Connection, List<UUID>> query =
-                c -> Sql.of(ENDED).with(from, from).list(c, row -> Columns.id(row, "id"));
+                c -> Sql.of(ENDED).with(from, from, from).list(c, row -> Columns.id(row, "id"));
         try {
             return primary.call(query);
         } catch (IllegalStateException e) {

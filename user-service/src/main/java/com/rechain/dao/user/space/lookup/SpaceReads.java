@@ -106,6 +106,7 @@ public class SpaceReads {
                 row.getString("cover"),
                 Visibility.valueOf(row.getString("visibility")),
                 Joining.valueOf(row.getString("joining")),
+                row.getBoolean("ballot_links"),
                 SpaceStatus.valueOf(row.getString("status")),
                 closedReason != null,
                 closedReason,

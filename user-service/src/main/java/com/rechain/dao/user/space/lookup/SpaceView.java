@@ -27,6 +27,10 @@ public record SpaceView(
                 @Nullable String cover,
         Visibility visibility,
         Joining joining,
+        @Schema(
+                        description =
+                                "Whether the personal link in a mail about a vote lets its holder vote without signing in")
+                boolean ballotLinks,
         SpaceStatus status,
         @Schema(
                         description =

@@ -1,12 +1,11 @@
 package com.rechain.dao.user.invitation.page;
 
 import static com.rechain.dao.user.support.FreshReads.fresh;
-import static org.hamcrest.Matchers.allOf;
+import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
-import static org.hamcrest.Matchers.not;
 
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
@@ -21,7 +20,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The page of an open link works on its own, for people with and without an account. */
+/**
+ * The address of an open link leads to the web app, and still takes the forms of released versions.
+ */
 @QuarkusTest
 @WithTestResource(
         value = BackingServicesResource.class,
@@ -48,27 +49,24 @@ class OpenLinkPageIT {
     }
 
     @Test
-    void itSaysWhoInvitesWhereToAndChangesNothing() {
-        fresh().header("Accept-Language", "fr")
+    void itLeadsToTheWebAppAndChangesNothing() {
+        given().accept("text/html")
+                .redirects()
+                .follow(false)
                 .get(PAGE, token)
                 .then()
+                .statusCode(303)
+                .header("Location", equalTo("/register?invitation=" + token));
+        fresh().get(PAGE, token)
+                .then()
                 .statusCode(200)
-                .contentType("text/html")
-                .header("Cache-Control", equalTo("no-store"))
-                .header("Referrer-Policy", equalTo("no-referrer"))
-                .body(
-                        allOf(
-                                containsString("lang=\"fr\""),
-                                containsString("Person " + owner.handle()),
-                                containsString("en tant que membre"),
-                                containsString("Bring &lt;b&gt;friends"),
-                                not(containsString("<script"))));
+                .body("message", equalTo("Bring <b>friends"));
 
         fresh(owner.asks())
                 .get("/api/v1/spaces/{id}/members", space)
                 .then()
                 .body("items", hasSize(1));
-        fresh().get(PAGE, "A".repeat(43)).then().statusCode(404).contentType("text/html");
+        fresh().get(PAGE, "A".repeat(43)).then().statusCode(404);
     }
 
     @Test
@@ -84,11 +82,10 @@ class OpenLinkPageIT {
                                 "password",
                                 "not my password at all"))
                 .statusCode(401)
-                .body(containsString("Check both."));
+                .body(containsString("invalid-credentials"));
         isNotMember(ada);
         presses(Map.of("way", "account", "name", ada.handle(), "password", Person.PASSWORD))
-                .statusCode(200)
-                .body(containsString("You are a member now."));
+                .statusCode(200);
         isMember(ada);
         presses(Map.of("way", "account", "name", ada.email(), "password", Person.PASSWORD))
                 .statusCode(200);
@@ -107,9 +104,9 @@ class OpenLinkPageIT {
         presses(form).statusCode(409).body(containsString("belongs to another account"));
         form.put("handle", handle);
         form.put("password", "short");
-        presses(form).statusCode(400).body(containsString("at least 15 characters"));
+        presses(form).statusCode(400).body("errors[0].rule", equalTo("min-length"));
         form.put("password", "notes upon the memoir");
-        presses(form).statusCode(200).body(containsString("confirm your address"));
+        presses(form).statusCode(200);
 
         fresh(owner.asks())
                 .get("/api/v1/spaces/{id}/members", space)

@@ -2,10 +2,8 @@ package com.rechain.dao.user.link.page;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
-import static org.hamcrest.Matchers.not;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
@@ -22,6 +20,7 @@ import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
+import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Collections;
@@ -31,7 +30,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The pages of links work on their own. Only their button changes something, and only once. */
+/** Opening a link changes nothing. Using it does, and only once. */
 @QuarkusTest
 @WithTestResource(
         value = BackingServicesResource.class,
@@ -52,28 +51,20 @@ class LinkPageIT {
     }
 
     @Test
-    void openingALinkShowsAPageAndChangesNothing() {
+    void openingALinkLeadsToTheWebAppAndChangesNothing() {
         Person ada = Person.create();
         String path = mailbox.path(ada.email(), LinkKind.CONFIRM_ADDRESS);
 
-        for (int i = 0; i < 2; i++) {
-            given().header("Accept-Language", "de")
-                    .get(path)
-                    .then()
-                    .statusCode(200)
-                    .contentType("text/html")
-                    .header("Cache-Control", equalTo("no-store"))
-                    .header("Referrer-Policy", equalTo("no-referrer"))
-                    .header(
-                            "Content-Security-Policy",
-                            allOf(
-                                    containsString("default-src 'none'"),
-                                    containsString("form-action 'self'")))
-                    .body(containsString("lang=\"de\""))
-                    .body(containsString(ada.handle()))
-                    .body(not(containsString("<script")));
-            given().head(path).then().statusCode(200);
-        }
+        browser()
+                .get(path)
+                .then()
+                .statusCode(303)
+                .header("Location", equalTo(path.replace("/links/", "/link#")))
+                .header("Cache-Control", equalTo("no-store"))
+                .header("Referrer-Policy", equalTo("no-referrer"));
+        given().get(path).then().statusCode(200).body("words.handle", equalTo(ada.handle()));
+        given().head(path).then().statusCode(200);
+        browser().get("/links/{token}", "a\"b").then().header("Location", equalTo("/link#a%22b"));
 
         ada.asks().get("/api/v1/users/me").then().body("emailVerifiedAt", equalTo(null));
     }
@@ -87,7 +78,11 @@ class LinkPageIT {
 
         assertThat(statuses).containsOnly(200, 410);
         assertThat(Collections.frequency(statuses, 200)).isEqualTo(1);
-        given().get(path).then().statusCode(410).body(containsString("used already"));
+        given().get(path)
+                .then()
+                .statusCode(410)
+                .body("state", equalTo("USED"))
+                .body("kind", equalTo("CONFIRM_ADDRESS"));
     }
 
     @Test
@@ -107,7 +102,7 @@ class LinkPageIT {
 
     @Test
     void unknownLinksAreNotFound() {
-        given().get("/links/nonsense").then().statusCode(404).contentType("text/html");
+        given().get("/links/nonsense").then().statusCode(404);
         Mailbox.press("/links/" + "A".repeat(43)).then().statusCode(404);
         given().get("/api/v1/links/nonsense")
                 .then()
@@ -153,5 +148,9 @@ class LinkPageIT {
         internal.link(first).then().body("state", equalTo("REVOKED"));
         internal.link(Ids.next()).then().statusCode(404);
         given().post("/internal/v1/links/{id}", first).then().statusCode(404);
+    }
+
+    private static RequestSpecification browser() {
+        return given().accept("text/html,*/*;q=0.8").redirects().follow(false);
     }
 }

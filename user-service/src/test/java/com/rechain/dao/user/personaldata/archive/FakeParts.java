@@ -4,16 +4,19 @@ import com.rechain.dao.test.fake.HttpStub;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The other services, as far as they hand out personal data. The document of each one names the
- * service and the path that was asked for.
+ * The other services, as far as they hand out personal data and tell of votes. The document of each
+ * one names the service and the path that was asked for.
  */
 public final class FakeParts implements AutoCloseable {
     private final Set<String> away = ConcurrentHashMap.newKeySet();
     private final Set<String> breaking = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> votes = new ConcurrentHashMap<>();
     private final String secret;
     private final HttpStub http;
 
@@ -28,7 +31,7 @@ public final class FakeParts implements AutoCloseable {
     }
 
     /** Lets a service answer 503. */
-    void stop(String service) {
+    public void stop(String service) {
         away.add(service);
     }
 
@@ -37,8 +40,13 @@ public final class FakeParts implements AutoCloseable {
         breaking.add(service);
     }
 
+    /** Lets proposal-service tell of a vote, with these fields as JSON. */
+    public void vote(UUID proposal, String fields) {
+        votes.put("id=" + proposal, fields);
+    }
+
     /** Lets all services work again. */
-    void repair() {
+    public void repair() {
         away.clear();
         breaking.clear();
     }
@@ -58,6 +66,9 @@ public final class FakeParts implements AutoCloseable {
             try (exchange) {
                 exchange.sendResponseHeaders(status, -1);
             }
+        } else if (path[2].equals("internal/v1/votes")) {
+            String vote = votes.getOrDefault(exchange.getRequestURI().getQuery(), "");
+            HttpStub.answer(exchange, status, "application/json", "{\"votes\":[" + vote + "]}");
         } else if (breaking.contains(service)) {
             breakOff(exchange);
         } else {

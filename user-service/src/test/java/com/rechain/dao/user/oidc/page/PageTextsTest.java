@@ -1,10 +1,7 @@
-package com.rechain.dao.user.link.page;
+package com.rechain.dao.user.oidc.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.user.link.LinkKind;
-import com.rechain.dao.user.link.action.LinkField;
-import com.rechain.dao.user.password.policy.PasswordFlaw;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,23 +26,6 @@ class PageTextsTest {
                         .as("%s in %s", key, language.getKey())
                         .isEqualTo(placeholders(english.get(key)));
             }
-        }
-    }
-
-    @Test
-    void everyKindFieldAndFlawHasItsTexts() {
-        PageTexts texts = PageTexts.preferred("en");
-
-        for (LinkKind kind : LinkKind.values()) {
-            for (String part : List.of("title", "text", "button", "done")) {
-                assertThat(texts.keys()).contains(kind + "." + part);
-            }
-        }
-        for (LinkField field : LinkField.values()) {
-            assertThat(texts.keys()).contains("field." + field.parameter());
-        }
-        for (PasswordFlaw flaw : PasswordFlaw.values()) {
-            assertThat(texts.keys()).contains("rule." + flaw.rule());
         }
     }
 

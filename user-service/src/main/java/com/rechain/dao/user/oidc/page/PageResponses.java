@@ -1,4 +1,4 @@
-package com.rechain.dao.user.link.page;
+package com.rechain.dao.user.oidc.page;
 
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;

@@ -1,17 +1,13 @@
-package com.rechain.dao.user.oidc.signin;
+package com.rechain.dao.user.text;
 
 import com.ibm.icu.text.Transliterator;
-import com.rechain.dao.user.oidc.provider.ProviderClaims;
-import com.rechain.dao.user.text.CaseFolding;
-import com.rechain.dao.user.text.Handle;
-import com.rechain.dao.user.text.email.EmailAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Proposes handles for a person whose account is created at the first sign-in. */
-final class HandleProposal {
+/** Proposes handles for a person who gets an account without choosing one. */
+public final class HandleProposal {
     private static final Transliterator LATIN =
             Transliterator.getInstance("Any-Latin; Latin-ASCII");
     private static final String OTHERWISE = "member";
@@ -22,15 +18,14 @@ final class HandleProposal {
     private HandleProposal() {}
 
     /**
-     * Handles in the order of preference: made of the name at the provider, of the address or of
-     * the person's name, then the same with numbers.
+     * Handles in the order of preference: made of the first of {@code names} that gives one, then
+     * the same with numbers.
      *
      * @param number makes the last of them unlikely to be taken
      */
-    static List<Handle> of(ProviderClaims claims, int number) {
+    public static List<Handle> of(Stream<@Nullable String> names, int number) {
         String name =
-                Stream.of(claims.username(), text(claims.address()), claims.displayName())
-                        .flatMap(Stream::ofNullable)
+                names.flatMap(Stream::ofNullable)
                         .map(HandleProposal::written)
                         .filter(text -> Handle.parse(text).isPresent())
                         .findFirst()
@@ -41,10 +36,6 @@ final class HandleProposal {
                 .flatMap(texts -> texts)
                 .flatMap(text -> Handle.parse(text).stream())
                 .toList();
-    }
-
-    private static @Nullable String text(@Nullable EmailAddress address) {
-        return address == null ? null : address.text();
     }
 
     /** The part of {@code text} before an @, with the characters that a handle can have. */

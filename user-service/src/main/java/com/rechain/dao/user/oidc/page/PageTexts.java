@@ -1,7 +1,5 @@
-package com.rechain.dao.user.link.page;
+package com.rechain.dao.user.oidc.page;
 
-import com.rechain.dao.platform.problem.FieldError;
-import com.rechain.dao.platform.problem.Problem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -75,16 +73,6 @@ public final class PageTexts {
     /** The text with this key, or {@code otherwise} if there is none. */
     public String get(String key, String otherwise) {
         return Objects.requireNonNullElse(texts.getProperty(key), otherwise);
-    }
-
-    /** Why something was refused, in this language; in English if that has no translation. */
-    public String reason(Problem problem) {
-        String detail = get("refused." + problem.code(), problem.detail());
-        return problem.errors().stream()
-                .findFirst()
-                .map(FieldError::rule)
-                .map(rule -> get("rule." + rule, detail))
-                .orElse(detail);
     }
 
     Set<String> keys() {

@@ -1,11 +1,9 @@
-package com.rechain.dao.user.oidc.signin;
+package com.rechain.dao.user.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.user.oidc.provider.ProviderClaims;
-import com.rechain.dao.user.text.Handle;
-import com.rechain.dao.user.text.email.EmailAddress;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +27,7 @@ class HandleProposalTest {
                 "none            | none            | none         | member",
                 "a very long name of a person | none | none       | a-very-long-name-of-a-pe"
             })
-    void theHandleIsMadeOfWhatTheProviderSays(
+    void theHandleIsMadeOfTheFirstUsableName(
             @Nullable String username,
             @Nullable String address,
             @Nullable String name,
@@ -55,9 +53,8 @@ class HandleProposalTest {
 
     private static List<String> proposals(
             @Nullable String username, @Nullable String address, @Nullable String name) {
-        EmailAddress email = address == null ? null : EmailAddress.parse(address).orElseThrow();
-        ProviderClaims claims =
-                new ProviderClaims("issuer", "id", username, name, null, email, false);
-        return HandleProposal.of(claims, 123_456).stream().map(Handle::text).toList();
+        return HandleProposal.of(Stream.of(username, address, name), 123_456).stream()
+                .map(Handle::text)
+                .toList();
     }
 }

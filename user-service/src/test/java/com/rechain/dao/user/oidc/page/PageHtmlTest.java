@@ -1,0 +1,24 @@
+package com.rechain.dao.user.oidc.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PageHtmlTest {
+    @Test
+    void wordsOfPeopleAreOnlyText() {
+        String page =
+                new PageHtml(PageTexts.preferred("en"))
+                        .form(
+                                "PROVIDER_SIGN_IN",
+                                Map.of("provider", "<script>alert('{provider}')</script>"));
+
+        assertThat(page)
+                .doesNotContain("<script")
+                .contains(
+                        "<bdi>&lt;script&gt;alert(&#39;&#123;provider}&#39;)&lt;/script&gt;</bdi>")
+                .contains("<form method=\"post\">")
+                .containsOnlyOnce("<button");
+    }
+}
