@@ -122,8 +122,7 @@ final class Decision {
         String link =
                 letters.await(person.address(), Words.VOTE_OPENED.in(language))
                         .link(Words.UNSUBSCRIBE_LINK.in(language));
-        new MailedPage(link, language)
-                .press(Words.UNSUBSCRIBE_BUTTON.in(language), Map.of())
+        new MailedPage(link).unsubscribeFromAll()
                 .orFail();
     }
 

@@ -115,8 +115,7 @@ class ManagerIT {
     private SignedIn accept(Person person, SignedIn account) {
         Language language = person.language();
         String link = Words.INVITATION_LINK.in(language);
-        new MailedPage(letters.await(person.address(), link).link(link), language)
-                .press(Words.JOIN_BUTTON.in(language), Map.of())
+        new MailedPage(letters.await(person.address(), link).link(link)).press(Map.of())
                 .orFail();
         return account;
     }
@@ -136,7 +135,7 @@ class ManagerIT {
         for (Person person : hesitating) {
             List<Letter> both =
                     Waiting.until(() -> letters.to(person.address()), found -> found.size() == 2);
-            MailedPage first = new MailedPage(both.getFirst().link(link), person.language());
+            MailedPage first = new MailedPage(both.getFirst().link(link));
             assertThat(first.open().status()).isEqualTo(410);
             members.put(person, person.joins(both.getLast().link(link)));
         }

@@ -52,13 +52,12 @@ record Person(String name, String handle, int weight, Language language) impleme
 
     /** Creates an account on the page of an invitation, which also accepts it, and signs in. */
     SignedIn joins(String link) {
-        new MailedPage(link, language)
-                .press(
-                        Words.JOIN_BUTTON.in(language),
+        new MailedPage(link).press(
                         Map.of(
                                 "displayName", name,
                                 "handle", handle,
-                                "password", Community.PASSWORD))
+ "locale", language.tag(),
+ "password", Community.PASSWORD))
                 .orFail();
         return signsIn();
     }
@@ -83,8 +82,7 @@ record Person(String name, String handle, int weight, Language language) impleme
                                 language.tag()))
                 .orFail();
         String confirm = Words.CONFIRM_LINK.in(language);
-        new MailedPage(letters.await(address(), confirm).link(confirm), language)
-                .press(Words.CONFIRM_BUTTON.in(language), Map.of())
+        new MailedPage(letters.await(address(), confirm).link(confirm)).press(Map.of())
                 .orFail();
         return signsIn();
     }

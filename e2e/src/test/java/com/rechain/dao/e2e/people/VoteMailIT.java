@@ -37,7 +37,7 @@ class VoteMailIT {
         vote.cast(community.owner(), Vote.FOR).orFail();
 
         String proposal = Platform.publicUrl() + "/p/" + vote.proposalId();
-        assertThat(link).isEqualTo(proposal + "#vote");
+        assertThat(link).startsWith(proposal + "/ballot#");
         assertThat(link(Words.ACCEPTED, Words.RESULT_LINK)).isEqualTo(proposal);
         assertThat(letters.await(person.address(), Words.ACCEPTED.in(person.language())).text())
                 .containsPattern("- (Dafür|Pour): \\d");

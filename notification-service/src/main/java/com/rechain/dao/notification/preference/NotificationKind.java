@@ -5,7 +5,7 @@ public enum NotificationKind {
     /** Someone invites me to a space. */
     INVITED(Timing.AT_ONCE),
     /** I have become a member of a space. */
-    JOINED(Timing.DAILY),
+    JOINED(Timing.AT_ONCE),
     /** Someone asks to join a space that I manage. */
     JOIN_REQUESTED(Timing.DAILY),
     /** A vote has begun in which I can vote. */

@@ -1,7 +1,10 @@
 package com.rechain.dao.notification.unsubscribe;
 
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 /** How many mails a person unsubscribes from. */
-enum Scope {
+@Schema(name = "UnsubscribeScope")
+public enum Scope {
     /** Mails about the same kind of news. */
     KIND,
     /** All notification mails. */

@@ -132,14 +132,17 @@ class MailIT {
         assertThat(mail.getText()).contains("https://dao.example" + path);
 
         // Opening the page changes nothing.
-        RestAssured.given()
+        RestAssured.given().accept("text/html").redirects().follow(false)
                 .get(path)
+                .then()
+                .statusCode(303)
+                .header("Location", equalTo(path.replace("/unsubscribe/", "/stop-mails#")));
+        RestAssured.given()
+                .get(Inbox.PATH + path)
                 .then()
                 .statusCode(200)
                 .header("Cache-Control", equalTo("no-store"))
-                .header("Referrer-Policy", equalTo("no-referrer"))
-                .header("Content-Security-Policy", containsString("default-src 'none'"))
-                .body(containsString("No mails about invitations"));
+                .body("kind", equalTo("INVITED"));
         events.invited(space, ada, owner, "Second");
         awaitMailsTo(address, 2);
 
@@ -147,8 +150,7 @@ class MailIT {
                 .multiPart("List-Unsubscribe", "One-Click")
                 .post(path)
                 .then()
-                .statusCode(200)
-                .body(containsString("Done."));
+                .statusCode(200);
         events.invited(space, ada, owner, "Third");
         events.delegated(space, owner, List.of(ada));
 
@@ -166,11 +168,11 @@ class MailIT {
         String path = url.replace("<https://dao.example", "").replace(">", "");
 
         RestAssured.given()
-                .formParam("scope", "ALL")
-                .post(path)
+                .contentType("application/json").body("{\"scope\":\"ALL\"}")
+                .post(Inbox.PATH + path)
                 .then()
                 .statusCode(200)
-                .body(containsString("C’est fait."));
+                .body("language", equalTo("fr"));
 
         new Inbox(ada)
                 .request()
@@ -178,11 +180,10 @@ class MailIT {
                 .then()
                 .body("items.mail.unique()", equalTo(List.of("NEVER")));
         RestAssured.given()
-                .header("Accept-Language", "de-AT")
                 .get(path + "x")
                 .then()
                 .statusCode(404)
-                .body(containsString("Dieser Link ist nicht vollständig"));
+                .body(containsString("not complete"));
     }
 
     @Test

@@ -1,54 +1,31 @@
 package com.rechain.dao.e2e.people.mail;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.rechain.dao.devstack.client.ApiClient;
-import com.rechain.dao.devstack.client.Reply;
-import com.rechain.dao.e2e.support.Platform;
-import java.net.URLEncoder;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import com.rechain.dao.e2e.support.Platform;
+import com.rechain.dao.devstack.client.Reply;
+import static org.assertj.core.api.Assertions.assertThat;
 
-/** The page that a link in a mail leads to, as a browser without scripts uses it. */
-public record MailedPage(String url, Language language) {
-    private static final Pattern INPUT = Pattern.compile("<input name=\"(\\w+)\"");
-    private static final Pattern BUTTON =
-            Pattern.compile("<button name=\"(\\w+)\" value=\"(\\w+)\"");
-
+/** The page that a link in a mail leads to. It sends the requests that the web app sends there. */
+public record MailedPage(String url) {
+    /** What the page reads. */
     public Reply open() {
-        return browser().get(url);
+        return Platform.anyone().get("/api/v1/links/" + token("/link#"));
     }
 
-    /** Fills in what the form asks for, and presses its button. */
-    public Reply press(String button, Map<String, String> answers) {
-        String page = open().orFail().body();
-        String form =
-                Arrays.stream(page.split("<form ", -1))
-                        .filter(part -> part.contains(">" + button + "</button>"))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new AssertionError("No button \"" + button + "\" on: " + page));
-        List<String> sent = new ArrayList<>();
-        INPUT.matcher(form)
-                .results()
-                .map(input -> input.group(1))
-                .forEach(name -> sent.add(field(name, answers.getOrDefault(name, ""))));
-        BUTTON.matcher(form)
-                .results()
-                .forEach(pressed -> sent.add(field(pressed.group(1), pressed.group(2))));
-        return browser()
-                .with("Content-Type", "application/x-www-form-urlencoded")
-                .post(url, String.join("&", sent));
+    /** Presses the button of a link that does not sign in. */
+    public Reply press(Map<String, String> answers) {
+        return Platform.anyone().post("/api/v1/links/" + token("/link#"), answers);
     }
 
-    private ApiClient browser() {
-        return Platform.anyone().with("Accept-Language", language.tag());
+    public Reply unsubscribeFromAll() {
+        return Platform.anyone().post("/api/v1/notifications/unsubscribe/" + token("/stop-mails#"), Map.of("scope", "ALL"));
     }
 
-    private static String field(String name, String value) {
-        return name + "=" + URLEncoder.encode(value, UTF_8);
+    /** Follows the link as a browser does, to {@code page}. */
+    private String token(String page) {
+        Reply led = Platform.anyone().with("Accept", "text/html").get(url);
+        assertThat(led.status()).isEqualTo(303);
+        assertThat(led.header("Location")).startsWith(page);
+        return led.header("Location").substring(page.length());
     }
 }

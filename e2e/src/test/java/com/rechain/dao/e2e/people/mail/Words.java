@@ -3,16 +3,13 @@ package com.rechain.dao.e2e.people.mail;
 /** The words that people look for in mails and on pages. */
 public enum Words {
     CONFIRM_LINK("Adresse bestätigen", "Confirmer l’adresse"),
-    CONFIRM_BUTTON("Ja, meine Adresse bestätigen", "Oui, confirmer mon adresse"),
     INVITATION_LINK("Einladung ansehen", "Voir l’invitation"),
-    JOIN_BUTTON("Beitreten", "Rejoindre"),
     VOTE_OPENED("Jetzt abstimmen", "Votez maintenant"),
     VOTE_LINK("Jetzt abstimmen", "Voter maintenant"),
     RESULT_LINK("Ergebnis ansehen", "Voir le résultat"),
     VOTE_ENDS_SOON("Du hast noch nicht abgestimmt", "Vous n’avez pas encore voté"),
     ACCEPTED("Angenommen", "Acceptée"),
-    UNSUBSCRIBE_LINK("Abbestellen", "Se désabonner"),
-    UNSUBSCRIBE_BUTTON("Gar keine Benachrichtigungen per Mail", "Aucune notification par courriel");
+    UNSUBSCRIBE_LINK("Abbestellen", "Se désabonner");
 
     private final String german;
     private final String french;
