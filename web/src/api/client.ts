@@ -1,6 +1,6 @@
 import { note } from "../notes";
 import { Store } from "../store";
-import { accessToken, account, renew } from "./account/session";
+import { accessToken, renew } from "./account/session";
 import { freshnessToken, noteWrite } from "./http/freshness";
 import { noAnswer, type Problem, readProblem } from "./problem";
 import type { Arguments, FilePath, Input, Method, PathOf, Paths, Result, Sending } from "./types";
@@ -96,7 +96,7 @@ function outcomeOf(response: Response | Problem) {
 async function fetchSignedIn(method: Method, address: string, request: Request, key: string | null) {
   let token: string | null;
   try {
-    token = await accessToken();
+    token = await accessToken(address);
   } catch (problem) {
     // Without a connection there is no token, but perhaps what the service worker has kept.
     const kept = method === "get" && (await globalThis.caches?.match(address, { ignoreVary: true }));
@@ -106,11 +106,11 @@ async function fetchSignedIn(method: Method, address: string, request: Request, 
     throw problem;
   }
   const response = await fetchWith(token, method, address, request, key);
-  if (response.status !== 401 || token === null || account.value === null) {
+  if (response.status !== 401 || token === null) {
     return response;
   }
   const { code } = await readProblem(response.clone());
-  return code === "unauthenticated" ? fetchWith(await renew(), method, address, request, key) : response;
+  return code === "unauthenticated" ? fetchWith(await renew(address), method, address, request, key) : response;
 }
 
 function fetchWith(token: string | null, method: Method, address: string, request: Request, key: string | null) {

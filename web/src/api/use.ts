@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import type { Loaded, LoadedList } from "../parts/loading/loaded";
 import { useStore } from "../store";
-import { account } from "./account/session";
+import { account, linkAccess } from "./account/session";
 import { type Answer, api } from "./client";
 import { Problem } from "./problem";
 import type { Arguments, Input, PathOf, Paths, Result } from "./types";
@@ -49,7 +49,7 @@ export async function askEarly<P extends PathOf<"get"> & keyof Paths>(
 
 /** People who sign in can see more: what was read before is read again. */
 function nameOf(path: string, input: unknown): string {
-  return (account.value?.id ?? "") + path + JSON.stringify(input);
+  return (account.value?.id ?? "") + (linkAccess.value?.voterId ?? "") + path + JSON.stringify(input);
 }
 
 /**

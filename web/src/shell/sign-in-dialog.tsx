@@ -1,32 +1,32 @@
 import "../common";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { account } from "../api/account/session";
-import {
-  hasPasskeys,
-  offerPasskeys,
-  type SecondStep,
-  sendCode,
-  sendPasskey,
-  signIn,
-  signInByPasskey,
-} from "../api/account/sign-in";
+import { hasPasskeys, offerPasskeys, type SecondStep, signIn, signInByPasskey } from "../api/account/sign-in";
+import { useGet } from "../api/use";
 import { Field } from "../parts/form/field";
 import { Form } from "../parts/form/form";
 import { Press } from "../parts/form/press";
 import { Notice } from "../parts/page/notice";
-import { Icon } from "../parts/picture/icon";
 import { Dialog } from "../parts/window/dialog";
 import { toast } from "../parts/window/toast";
 import { type Explained, explain } from "../words/problems";
 import { words } from "../words/words";
+import MailSignIn, { sendSignInMail } from "./mail-sign-in";
 import { Provider } from "./provider";
 import { registerHere } from "./router";
+import { Passkey, SecondFactor } from "./second-factor";
 
 const text = words<typeof import("../words/sign-in.en.json")>("sign-in");
 
-/** Asks for the password, then for a second factor where the account has one. */
+interface Mail {
+  address: string;
+  isSent: boolean;
+}
+
+/** Asks for the password or sends a mail, then asks for a second factor where the account has one. */
 export function SignInDialog({ onClose }: { onClose(): void }) {
   const [step, setStep] = useState<SecondStep | null>(null);
+  const [mail, setMail] = useState<Mail | null>(null);
   const [isLate, setLate] = useState(false);
   // Signing in in another tab counts too.
   useEffect(() => account.watch((who) => who && onClose()), [onClose]);
@@ -41,12 +41,27 @@ export function SignInDialog({ onClose }: { onClose(): void }) {
           <Notice icon="clock">{text("late")}</Notice>
         </div>
       )}
-      {step ? <SecondFactor step={step} onLate={beginAgain} /> : <Password onSecondStep={setStep} />}
+      {step ? (
+        <SecondFactor step={step} onLate={beginAgain} />
+      ) : mail ? (
+        <>
+          <MailSignIn {...mail} />
+          <p>
+            <button type="button" class="button small" onClick={() => setMail(null)}>
+              {text("mail.back")}
+            </button>
+          </p>
+        </>
+      ) : (
+        <Password onSecondStep={setStep} onMail={setMail} />
+      )}
     </Dialog>
   );
 }
 
-function Password({ onSecondStep }: { onSecondStep(step: SecondStep): void }) {
+function Password({ onSecondStep, onMail }: { onSecondStep(step: SecondStep): void; onMail(mail: Mail): void }) {
+  const hasMail = useGet("/api/v1/auth/login/mail").data?.offered ?? true;
+  const typed = useRef("");
   useEffect(() => {
     const gone = new AbortController();
     offerPasskeys(gone.signal).catch((problem: Explained) => toast(explain(problem), "danger"));
@@ -58,10 +73,36 @@ function Password({ onSecondStep }: { onSecondStep(step: SecondStep): void }) {
       onSecondStep(step);
     }
   };
+  // An address that was typed above is not asked for again.
+  const byMail = async () => {
+    const address = typed.current.trim();
+    const isSent = /^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(address);
+    if (isSent) {
+      await sendSignInMail(address);
+    }
+    onMail({ address, isSent });
+  };
   return (
     <>
       <Form action={text("sign-in")} onSend={send} beside={<a href="/forgot-password">{text("forgot")}</a>}>
-        <Field name="name" label={text("name")} autocomplete="username webauthn" required autofocus dir="ltr" />
+        <Field
+          name="name"
+          label={text("name")}
+          autocomplete="username webauthn"
+          required
+          autofocus
+          dir="ltr"
+          onInput={({ currentTarget }) => {
+            typed.current = currentTarget.value;
+          }}
+        />
+        {hasMail && (
+          <p>
+            <Press kind="wide" onPress={byMail}>
+              {text("mail")}
+            </Press>
+          </p>
+        )}
         <Field name="password" label={text("password")} type="password" autocomplete="current-password" required />
       </Form>
       <div class="or">{text("or")}</div>
@@ -73,49 +114,5 @@ function Password({ onSecondStep }: { onSecondStep(step: SecondStep): void }) {
         {text("new")} <a href={registerHere()}>{text("register")}</a>
       </p>
     </>
-  );
-}
-
-function SecondFactor({ step, onLate }: { step: SecondStep; onLate(): void }) {
-  const byApp = step.methods.includes("AUTHENTICATOR_APP");
-  const byCode = byApp || step.methods.includes("RECOVERY_CODE");
-  const byPasskey = step.methods.includes("PASSKEY") && hasPasskeys();
-  const inTime = (problem: Explained) => {
-    if (problem.code === "sign-in-expired") {
-      onLate();
-      return;
-    }
-    throw problem;
-  };
-  return (
-    <>
-      <p class="quiet">{text("second.why")}</p>
-      {byPasskey && <Passkey ask={() => sendPasskey(step).catch(inTime)} />}
-      {byPasskey && byCode && <div class="or">{text("or")}</div>}
-      {byCode && (
-        <Form action={text("go-on")} onSend={({ code = "" }) => sendCode(step, code).catch(inTime)}>
-          <Field
-            name="code"
-            label={text(byApp ? "code" : "recovery-code")}
-            hint={text(byApp ? "code.hint" : "recovery-code.hint")}
-            autocomplete="one-time-code"
-            autocapitalize="none"
-            dir="ltr"
-            required
-            autofocus={!byPasskey}
-          />
-        </Form>
-      )}
-      {!byPasskey && !byCode && <p>{text("no-way")}</p>}
-    </>
-  );
-}
-
-function Passkey({ ask }: { ask(): Promise<void> }) {
-  return (
-    <Press kind="wide" onPress={ask}>
-      <Icon name="key" />
-      {text("passkey")}
-    </Press>
   );
 }

@@ -18,6 +18,10 @@ export function preferredLanguage(): Language {
   return wishes.map((wish) => wish?.slice(0, 2)).find(isLanguage) ?? "en";
 }
 
+export function hasChosenLanguage(): boolean {
+  return localStorage.getItem(CHOSEN) !== null;
+}
+
 /** Remembers a choice for the next visit. */
 export function rememberLanguage(chosen: Language): void {
   localStorage.setItem(CHOSEN, chosen);

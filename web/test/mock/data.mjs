@@ -141,6 +141,7 @@ export function createData() {
     id: idOf(space.slug),
     visibility: "PUBLIC",
     joining: "OPEN",
+    ballotLinks: true,
     status: "ACTIVE",
     closed: false,
     closedReason: null,

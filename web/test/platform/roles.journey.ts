@@ -136,7 +136,8 @@ it("somebody new registers, confirms the address, founds a space and invites a f
   await expect.poll(hasMail, { timeout: 240_000 }).toContain("/links/");
   const link = await page.context().newPage();
   await link.goto(/\/links\/[\w-]+/.exec(text)?.[0] ?? "");
-  await link.getByRole("button").first().click();
+  await button(link, "Yes, confirm my address").click();
+  await title(link, "Your address is confirmed");
   await page.bringToFront();
   await page.evaluate(() => dispatchEvent(new Event("focus")));
   await page.getByText("Your e-mail address is confirmed.").waitFor();

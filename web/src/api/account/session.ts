@@ -30,8 +30,22 @@ otherTabs.onmessage = ({ data }: MessageEvent<Message>) => {
   }
 };
 
-/** A valid access token; null for people who are not signed in. */
-export async function accessToken(): Promise<string | null> {
+/** What the personal link of a mail allows, whoever is signed in. */
+export interface LinkAccess {
+  voterId: string;
+  covers(address: string): boolean;
+  /** A valid access token; a new one if the last was refused. */
+  token(isRefused: boolean): Promise<string>;
+}
+
+/** Set while the page of such a link is shown. */
+export const linkAccess = new Store<LinkAccess | null>(null);
+
+/** A valid access token for a request; null for people who are not signed in. */
+export async function accessToken(address = ""): Promise<string | null> {
+  if (linkAccess.value?.covers(address)) {
+    return linkAccess.value.token(false);
+  }
   if (account.value === null) {
     return null;
   }
@@ -39,7 +53,13 @@ export async function accessToken(): Promise<string | null> {
 }
 
 /** Gets the next access token by the cookie. A cookie works once, so tabs take turns. */
-export async function renew(): Promise<string | null> {
+export async function renew(address = ""): Promise<string | null> {
+  if (linkAccess.value?.covers(address)) {
+    return linkAccess.value.token(true);
+  }
+  if (account.value === null) {
+    return null;
+  }
   const old = access;
   return inTurn(async () => {
     if (access !== null && access !== old) {

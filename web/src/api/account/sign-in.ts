@@ -3,7 +3,7 @@ import { Problem } from "../problem";
 import type { Schemas } from "../types";
 import { begin, end } from "./session";
 
-/** What is still needed after the right password. */
+/** What is still needed after the right password, link or code. */
 export interface SecondStep {
   ticket: string;
   methods: readonly ("PASSKEY" | "AUTHENTICATOR_APP" | "RECOVERY_CODE")[];
@@ -11,11 +11,24 @@ export interface SecondStep {
 }
 
 /** Signs in by password. The result is null if that was enough. `name` is an e-mail address or a handle. */
-export async function signIn(name: string, password: string): Promise<SecondStep | null> {
+export function signIn(name: string, password: string): Promise<SecondStep | null> {
   const who = name.includes("@") ? { email: name } : { handle: name };
+  return firstStep(api.post("/api/v1/auth/login", { body: { ...who, password } }));
+}
+
+/** The same by the code in a mail. */
+export function signInByCode(email: string, code: string): Promise<SecondStep | null> {
+  return firstStep(api.post("/api/v1/auth/login/code", { body: { email, code } }));
+}
+
+/** The same by the link in a mail. That of an invitation creates the account first. */
+export function signInByLink(body: Schemas["LinkSignInRequest"]): Promise<SecondStep | null> {
+  return firstStep(api.post("/api/v1/auth/login/link", { body }));
+}
+
+async function firstStep(answer: Promise<{ data: Schemas["SignedIn"] }>): Promise<SecondStep | null> {
   try {
-    const { data } = await api.post("/api/v1/auth/login", { body: { ...who, password } });
-    begin(data);
+    begin((await answer).data);
     return null;
   } catch (problem) {
     if (problem instanceof Problem && problem.code === "second-factor-required") {

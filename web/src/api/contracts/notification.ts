@@ -62,6 +62,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/notifications/unsubscribe/{token}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Shows what an unsubscribe link is about
+         * @description This changes nothing.
+         */
+        get: operations["subscription"];
+        put?: never;
+        /**
+         * Ends mails of one kind, or all notification mails
+         * @description Needs no sign-in. Can be repeated.
+         */
+        post: operations["unsubscribe"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/proposals/{id}/turnout": {
         parameters: {
             query?: never;
@@ -242,7 +266,7 @@ export interface components {
         DeliveryState: "WAITING" | "DONE" | "FAILED";
         /**
          * Format: date-time
-         * @example 2022-03-10T16:15:50Z
+         * @example 2022-03-10 16:15:50+00:00
          */
         Instant: string;
         MissingVoter: {
@@ -351,8 +375,22 @@ export interface components {
         } & {
             [key: string]: unknown;
         };
+        Subscription: {
+            /** @description Null if the mail had news of several kinds */
+            kind: components["schemas"]["NotificationKind"] | null;
+            /**
+             * @description The language of the mail
+             * @example de
+             */
+            language: string;
+        };
         /** @enum {string} */
         Timing: "AT_ONCE" | "DAILY" | "NEVER";
+        UnsubscribeRequest: {
+            scope: components["schemas"]["UnsubscribeScope"];
+        };
+        /** @enum {string} */
+        UnsubscribeScope: "KIND" | "ALL";
         /** Format: uuid */
         UUID: string;
         /** @enum {string} */
@@ -503,6 +541,54 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+        };
+    };
+    subscription: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                token: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The subscription */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Subscription"];
+                };
+            };
+        };
+    };
+    unsubscribe: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                token: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UnsubscribeRequest"];
+            };
+        };
+        responses: {
+            /** @description Ended */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Subscription"];
+                };
             };
         };
     };

@@ -208,6 +208,67 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/auth/login/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign in by the code in a mail
+         * @description Answers as /auth/login does. Only the code of the newest mail counts.
+         */
+        post: operations["signInByCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/login/link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign in by the link in a mail
+         * @description Answers as /auth/login does. Also takes the link of an invitation to a person without an account: it creates the account, makes its handle and accepts the invitation.
+         */
+        post: operations["signInByLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/login/mail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether I can sign in by mail */
+        get: operations["mailSignInOffer"];
+        put?: never;
+        /**
+         * Send me a link and a code to sign in
+         * @description The response is the same whether the address has an account or not. Only an account that has confirmed the address gets a mail. Link and code work once, for 15 minutes.
+         */
+        post: operations["sendSignInMail"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/auth/login/passkey": {
         parameters: {
             query?: never;
@@ -384,7 +445,7 @@ export interface paths {
         put?: never;
         /**
          * Sign out everywhere
-         * @description Ends all my sessions, also this one.
+         * @description Ends all my sessions, also this one, and the links in mails by which I can sign in or vote.
          */
         post: {
             parameters: {
@@ -686,6 +747,27 @@ export interface paths {
                 };
             };
         };
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/password": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether I have a password */
+        get: operations["passwordState"];
+        put?: never;
+        /**
+         * Choose my first password
+         * @description Needs a sign-in in the last ten minutes.
+         */
+        post: operations["chooseFirstPassword"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1091,6 +1173,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/ballot-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get an access token for one ballot
+         * @description Takes the personal link of a mail about a vote, as often as needed until the vote closes. This changes nothing.
+         */
+        post: operations["openBallotLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/invitation-links/{token}": {
         parameters: {
             query?: never;
@@ -1379,7 +1481,7 @@ export interface paths {
                     cursor?: string;
                     /**
                      * @description The earliest time, inclusive
-                     * @example 2026-12-24T18:00:00Z
+                     * @example 2026-12-24 18:00:00+00:00
                      */
                     from?: string;
                     kind?: components["schemas"]["AuditKind"];
@@ -1388,7 +1490,7 @@ export interface paths {
                     spaceId?: components["schemas"]["UUID"];
                     /**
                      * @description The latest time, exclusive
-                     * @example 2026-12-25T18:00:00Z
+                     * @example 2026-12-25 18:00:00+00:00
                      */
                     until?: string;
                     /** @description Only what is about this account */
@@ -2981,7 +3083,7 @@ export interface paths {
                 query?: {
                     /**
                      * @description An instant in the past. By default it is now
-                     * @example 2026-02-28T12:00:00Z
+                     * @example 2026-02-28 12:00:00+00:00
                      */
                     at?: string;
                     explain?: boolean;
@@ -3887,6 +3989,28 @@ export interface components {
             clientDataJSON: string;
             transports?: string[];
         };
+        BallotAccess: {
+            /** @description Reads this proposal and casts a ballot on it, and nothing else */
+            accessToken: string;
+            /**
+             * Format: int64
+             * @description Seconds
+             * @example 600
+             */
+            expiresIn: number;
+            space: components["schemas"]["LinkSpace"];
+            /** @example Bearer */
+            tokenType: string;
+            voter: components["schemas"]["LinkVoter"];
+        };
+        BallotLinkRequest: {
+            proposalId: components["schemas"]["UUID"];
+            /**
+             * @description What follows the # in the link
+             * @example the-token-from-the-mail
+             */
+            token: string;
+        };
         Ban: {
             /**
              * @description The key of their picture, which is at /images/{key}
@@ -3929,6 +4053,15 @@ export interface components {
             currentPassword: string;
             /** @example notes upon the memoir by Menabrea */
             newPassword: string;
+        };
+        CodeSignInRequest: {
+            /**
+             * @description Eight digits; other characters are ignored
+             * @example 1234 5678
+             */
+            code: string;
+            /** @example ada@example.org */
+            email: string;
         };
         ConfirmPasswordRequest: {
             /** @example tea with the difference engine */
@@ -4077,6 +4210,10 @@ export interface components {
             /** @description From the same address */
             state: string;
         };
+        FirstPasswordRequest: {
+            /** @example notes upon the memoir by Menabrea */
+            newPassword: string;
+        };
         ForgotPasswordRequest: {
             /** @example charles@example.org */
             email: string;
@@ -4095,7 +4232,7 @@ export interface components {
         };
         /**
          * Format: date-time
-         * @example 2022-03-10T16:15:50Z
+         * @example 2022-03-10 16:15:50+00:00
          */
         Instant: string;
         Invitation: {
@@ -4304,6 +4441,8 @@ export interface components {
             /** @description What has to be sent with the request that uses the link */
             fields: string[];
             kind: components["schemas"]["LinkKind"];
+            /** @description What has to be sent to POST /auth/login/link, which uses the link and signs in; null if this link signs no one in */
+            signInFields: string[] | null;
             /** @description What it is about, such as an invitation */
             subjectId: components["schemas"]["UUID"] | null;
             /** @description Words for the text of the page, such as handle */
@@ -4337,7 +4476,39 @@ export interface components {
             state: string;
         };
         /** @enum {string} */
-        LinkKind: "CONFIRM_ADDRESS" | "RESET_PASSWORD" | "CHANGE_ADDRESS" | "UNDO_ADDRESS_CHANGE" | "ACCEPT_INVITATION";
+        LinkKind: "CONFIRM_ADDRESS" | "RESET_PASSWORD" | "CHANGE_ADDRESS" | "UNDO_ADDRESS_CHANGE" | "ACCEPT_INVITATION" | "SIGN_IN" | "BALLOT";
+        /** @description GET /links/{token} names in signInFields what has to be sent beside the token. */
+        LinkSignInRequest: {
+            /**
+             * @description For a new account; by default the name in the invitation
+             * @example Ada Lovelace
+             */
+            displayName?: string;
+            /**
+             * @description For a new account; by default the language of the invitation
+             * @example en-GB
+             */
+            locale?: string;
+            /**
+             * @description For a new account
+             * @example notes upon the memoir by Menabrea
+             */
+            password?: string;
+            /** @example the-token-from-the-mail */
+            token: string;
+        };
+        LinkSpace: {
+            /** @example Friends of Analytical Engines */
+            name: string;
+            visibility: components["schemas"]["Visibility"];
+        };
+        LinkVoter: {
+            /** @example Ada Lovelace */
+            displayName: string;
+            id: components["schemas"]["UUID"];
+            /** @example en-GB */
+            locale: string | null;
+        };
         /** @description Send either email or handle. */
         LoginRequest: {
             /** @example ada@example.org */
@@ -4349,6 +4520,9 @@ export interface components {
         };
         /** @enum {string} */
         MailProblem: "DELAYED" | "REFUSED" | "GIVEN_UP" | "TURNED_OFF" | "NO_ADDRESS";
+        MailSignInOffer: {
+            offered: boolean;
+        };
         Member: {
             /**
              * @description The key of their picture, which is at /images/{key}
@@ -4542,6 +4716,9 @@ export interface components {
             /** @example ada */
             name: string;
         };
+        PasswordState: {
+            exists: boolean;
+        };
         People: {
             items: components["schemas"]["PublicAccount"][];
         };
@@ -4615,7 +4792,7 @@ export interface components {
              * @description The stable code of the error, for programs
              * @enum {string}
              */
-            code: "account-suspended" | "already-member" | "bad-gateway" | "delegate-not-a-member" | "email-taken" | "execution-reused" | "forbidden" | "gateway-timeout" | "handle-taken" | "headers-too-large" | "idempotency-key-reused" | "identity-not-proved" | "identity-taken" | "internal-error" | "invalid-credentials" | "invalid-passkey" | "invalid-program-token" | "invalid-refresh-token" | "invalid-second-factor" | "invitation-closed" | "joining-by-invitation" | "joining-by-request" | "last-operator" | "last-owner" | "last-sign-in-method" | "link-closed" | "malformed-request" | "method-not-allowed" | "no-second-factor" | "not-acceptable" | "not-found" | "operator-by-configuration" | "passkey-taken" | "passkeys-unavailable" | "payload-too-large" | "precondition-failed" | "precondition-required" | "recent-sign-in-required" | "request-timeout" | "second-factor-required" | "settings-by-proposal-only" | "settings-unusable" | "sign-in-closed" | "sign-in-expired" | "slug-taken" | "space-closed" | "space-limit-reached" | "state-conflict" | "too-many-delegations" | "too-many-passkeys" | "too-many-program-tokens" | "too-many-requests" | "unauthenticated" | "unavailable" | "unsupported-media-type" | "uri-too-long" | "user-banned" | "user-is-operator" | "wrong-password";
+            code: "account-suspended" | "already-member" | "bad-gateway" | "delegate-not-a-member" | "email-taken" | "execution-reused" | "forbidden" | "full-sign-in-required" | "gateway-timeout" | "handle-taken" | "headers-too-large" | "idempotency-key-reused" | "identity-not-proved" | "identity-taken" | "internal-error" | "invalid-code" | "invalid-credentials" | "invalid-passkey" | "invalid-program-token" | "invalid-refresh-token" | "invalid-second-factor" | "invitation-closed" | "joining-by-invitation" | "joining-by-request" | "last-operator" | "last-owner" | "last-sign-in-method" | "link-closed" | "malformed-request" | "method-not-allowed" | "no-second-factor" | "not-acceptable" | "not-found" | "operator-by-configuration" | "passkey-taken" | "passkeys-unavailable" | "password-exists" | "payload-too-large" | "precondition-failed" | "precondition-required" | "recent-sign-in-required" | "request-timeout" | "second-factor-required" | "settings-by-proposal-only" | "settings-unusable" | "sign-in-closed" | "sign-in-expired" | "slug-taken" | "space-closed" | "space-limit-reached" | "state-conflict" | "too-many-delegations" | "too-many-passkeys" | "too-many-program-tokens" | "too-many-requests" | "unauthenticated" | "unavailable" | "unsupported-media-type" | "uri-too-long" | "user-banned" | "user-is-operator" | "wrong-password";
             /** @description What is wrong with this request, for people */
             detail: string;
             /** @description The rules that the request breaks */
@@ -4773,7 +4950,7 @@ export interface components {
             delegates: components["schemas"]["DelegationShare"][];
             /**
              * @description When the delegations end. Without it they do not expire
-             * @example 2027-01-01T00:00:00Z
+             * @example 2027-01-01 00:00:00+00:00
              */
             expiresAt?: string;
             scope: components["schemas"]["DelegationScope"];
@@ -4894,6 +5071,10 @@ export interface components {
             tokenType: string;
             user: components["schemas"]["Account"];
         };
+        SignInMailRequest: {
+            /** @example ada@example.org */
+            email: string;
+        };
         SignOffSettings: {
             /** Format: int32 */
             count: number;
@@ -4903,6 +5084,8 @@ export interface components {
         Space: {
             /** @example We decide what to weave next. */
             about: string;
+            /** @description Whether the personal link in a mail about a vote lets its holder vote without signing in */
+            ballotLinks: boolean;
             /** @description Whether operators of the platform have closed the space. It can be read as before, but has no new members, invitations, proposals and comments */
             closed: boolean;
             /**
@@ -4934,6 +5117,11 @@ export interface components {
         SpaceChange: {
             /** @example We decide what to weave next. */
             about?: string;
+            /**
+             * @description False requires a full sign-in to vote
+             * @example false
+             */
+            ballotLinks?: boolean;
             /**
              * @description A wide picture for the top of the page, like the logo
              * @example mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
@@ -5120,6 +5308,162 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    signInByCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CodeSignInRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignedIn"];
+                };
+            };
+        };
+    };
+    signInByLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LinkSignInRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignedIn"];
+                };
+            };
+        };
+    };
+    mailSignInOffer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The offer */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailSignInOffer"];
+                };
+            };
+        };
+    };
+    sendSignInMail: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignInMailRequest"];
+            };
+        };
+        responses: {
+            /** @description Accepted */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    passwordState: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PasswordState"];
+                };
+            };
+        };
+    };
+    chooseFirstPassword: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FirstPasswordRequest"];
+            };
+        };
+        responses: {
+            /** @description Saved */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    openBallotLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BallotLinkRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BallotAccess"];
+                };
+            };
+        };
+    };
     exportMembers: {
         parameters: {
             query?: {

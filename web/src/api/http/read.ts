@@ -10,9 +10,9 @@ export async function read(address: string, headers: Record<string, string>, sig
     }).catch((cause) => {
       throw signal?.aborted ? cause : noAnswer(cause);
     });
-  const token = await accessToken();
+  const token = await accessToken(address);
   const first = await ask(token);
-  const response = first.status === 401 && token !== null ? await ask(await renew()) : first;
+  const response = first.status === 401 && token !== null ? await ask(await renew(address)) : first;
   if (!response.ok && response.status !== 304) {
     throw await readProblem(response);
   }

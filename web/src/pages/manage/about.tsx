@@ -4,7 +4,7 @@ import type { Schemas } from "../../api/types";
 import { useGet } from "../../api/use";
 import { PictureField } from "../../files/picture-field";
 import { SpaceLogo, SpaceLook } from "../../files/space-look";
-import { Field, TextArea } from "../../parts/form/field";
+import { Choices, Field, TextArea } from "../../parts/form/field";
 import { Form, type Values } from "../../parts/form/form";
 import { Show } from "../../parts/loading/loaded";
 import { Skeleton } from "../../parts/loading/skeleton";
@@ -36,7 +36,13 @@ function Profile({ slug }: { slug: string }) {
   };
   const save = async (values: Values) => {
     const { name = "", about = "" } = values;
-    const body = { name, about, ...accessOf(values), joinWithoutWeight: values["startingWeight"] === "0" };
+    const body = {
+      name,
+      about,
+      ...accessOf(values),
+      joinWithoutWeight: values["startingWeight"] === "0",
+      ballotLinks: values["ballotLinks"] === "yes",
+    };
     await api.patch("/api/v1/spaces/{idOrSlug}", { path, body, ifMatch: space.etag });
     toast(text("saved"));
     space.again();
@@ -56,6 +62,16 @@ function Profile({ slug }: { slug: string }) {
             />
             <AccessFields visibility={now.visibility} joining={now.joining} />
             <StartingWeightField isZero={now.joinWithoutWeight} />
+            <Choices
+              name="ballotLinks"
+              label={text("about.links")}
+              value={[now.ballotLinks ? "yes" : "no"]}
+              options={(["yes", "no"] as const).map((value) => ({
+                value,
+                label: text(`about.links.${value}`),
+                hint: text(`about.links.${value}.hint`),
+              }))}
+            />
           </Form>
           <Section title={pictures("pictures")}>
             <PictureField of="logo" hasPicture={now.logo !== null} spaceId={now.id} onChange={(logo) => show({ logo })}>

@@ -49,6 +49,7 @@ export function RegisterForm({ create }: { create: Create }) {
     <div onInput={suggestHandle}>
       <Form
         action={text("send")}
+        draft="register"
         onSend={(values) => create(() => register(values))}
         beside={<a href="#sign-in">{text("have-account")}</a>}
       >

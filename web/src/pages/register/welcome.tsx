@@ -56,7 +56,7 @@ export function Welcome({ registered, offer, token, next }: Props) {
   );
 }
 
-/** The link in the mail opens a page of the server, so this one looks when people come back. */
+/** The link in the mail opens another tab, so this one looks when people come back. */
 function Confirmation({ address, isClaimed }: Registered) {
   const { data, again } = useGet("/api/v1/users/me");
   useBack(again);

@@ -19,7 +19,7 @@ const text = words<typeof import("../../words/settings.en.json")>("settings");
 /** What the server writes for accounts without an address. */
 const NONE = "@no-address.invalid";
 
-/** My e-mail address. It is confirmed by a link, which opens a page of the server. */
+/** My e-mail address. It is confirmed by a link, which opens another tab. */
 export function Address() {
   const me = useGet("/api/v1/users/me");
   const [wanted, setWanted] = useState<string | null>(null);

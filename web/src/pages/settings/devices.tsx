@@ -45,11 +45,9 @@ function Sessions() {
     <Section
       title={text("sessions")}
       more={
-        (sessions.data?.length ?? 0) > 1 && (
-          <Press kind="small" onPress={endOthers}>
-            {text("sessions.end")}
-          </Press>
-        )
+        <Press kind="small" onPress={endOthers}>
+          {text("sessions.end")}
+        </Press>
       }
     >
       <List of={sessions} keyOf={({ id }) => id} empty={null}>

@@ -1,6 +1,8 @@
+import { FirstPassword } from "../../account/first-password";
 import { NewPassword } from "../../account/new-password";
 import { CurrentPassword } from "../../account/recently";
 import { api } from "../../api/client";
+import { useGet } from "../../api/use";
 import { FormButton } from "../../parts/form/form-button";
 import { Entry } from "../../parts/list/entry";
 import { Section } from "../../parts/page/page";
@@ -9,12 +11,22 @@ import { words } from "../../words/words";
 
 const text = words<typeof import("../../words/settings.en.json")>("settings");
 
-/** Changes the password. */
+/** Changes the password, or sets the first one. */
 export function Password({ handle }: { handle: string }) {
   const send = async ({ currentPassword = "", newPassword = "" }) => {
     await api.post("/api/v1/auth/change-password", { body: { currentPassword, newPassword } });
     toast(text("password.changed"));
   };
+  const state = useGet("/api/v1/auth/password");
+  if (state.data?.exists === false) {
+    return (
+      <Section title={text("password")}>
+        <Entry actions={<FirstPassword onDone={state.again} />}>
+          <p class="quiet">{text("password.missing")}</p>
+        </Entry>
+      </Section>
+    );
+  }
   return (
     <Section title={text("password")}>
       <Entry

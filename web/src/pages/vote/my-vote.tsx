@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { NewcomerOffer } from "../../account/newcomer";
 import type { Schemas } from "../../api/types";
 import { useGet } from "../../api/use";
 import { Failure } from "../../parts/loading/failure";
@@ -57,8 +58,7 @@ function Mine({ proposal, userId, onReady, onCast }: Props & { userId: string })
   const { hasOnlyLink } = useVoter();
   const name = useBallotName(id);
   const voter = useGet("/api/v1/proposals/{id}/electorate/{userId}", { path: { id, userId } });
-  // The key is not sent. It keeps apart the cached ballots of people who open their links in the same tab.
-  const stored = useGet("/api/v1/proposals/{id}/ballot", { path: { id }, key: userId });
+  const stored = useGet("/api/v1/proposals/{id}/ballot", { path: { id } });
   const [cast, setCast] = useState<Ballot | null>(null);
   const [isChanging, setChanging] = useState(false);
   const [lost, setLost] = useState<Sent | null>(() => unanswered(name));
@@ -109,6 +109,7 @@ function Mine({ proposal, userId, onReady, onCast }: Props & { userId: string })
       {ballot !== null && !isChanging ? (
         <Stored proposal={proposal} ballot={ballot} isNew={cast !== null} onChange={() => setChanging(true)}>
           {cast !== null && !hasOnlyLink && <NextVote after={id} />}
+          {cast !== null && !hasOnlyLink && <NewcomerOffer />}
         </Stored>
       ) : (
         <BallotForm

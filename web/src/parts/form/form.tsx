@@ -157,6 +157,11 @@ function toValues(data: FormData): Values {
   return Object.fromEntries([...data].filter((entry): entry is [string, string] => typeof entry[1] === "string"));
 }
 
+/** Also a password that is shown. */
+function isSecret(control: Control): boolean {
+  return control.type === "password" || /password$/.test(control.getAttribute("autocomplete") ?? "");
+}
+
 /** Fills in what was typed before, and keeps what is typed now. Passwords are never kept. */
 function useKept(form: { current: HTMLFormElement | null }, draft: string | undefined): void {
   useEffect(() => {
@@ -165,7 +170,7 @@ function useKept(form: { current: HTMLFormElement | null }, draft: string | unde
       return;
     }
     const kept = readDraft<Values>(draft) ?? {};
-    const fields = controls(element).filter((control) => control.type !== "password");
+    const fields = controls(element).filter((control) => !isSecret(control));
     for (const control of fields) {
       const value = kept[control.name];
       if (value === undefined) {
@@ -179,7 +184,7 @@ function useKept(form: { current: HTMLFormElement | null }, draft: string | unde
     }
     const read = () => {
       const typed = toValues(new FormData(element));
-      const names = new Set(controls(element).flatMap((one) => (one.type === "password" ? [] : one.name)));
+      const names = new Set(controls(element).flatMap((one) => (isSecret(one) ? [] : one.name)));
       return Object.fromEntries(Object.entries(typed).filter(([name]) => names.has(name)));
     };
     const keep = () => writeDraftSoon(draft, read);

@@ -15,11 +15,39 @@ export function passwordCheck(data) {
   };
 }
 
+function begin(user, response) {
+  response.setHeader("Set-Cookie", `session=${user.id}; Path=/api/v1/auth; HttpOnly; SameSite=Strict`);
+  return { accessToken: user.id, tokenType: "Bearer", expiresIn: 600, user: accountView(user) };
+}
+
+/** After the right password, link or code. */
+export function afterFirstStep(user, response) {
+  if (user.handle === "grace") {
+    const methods = ["AUTHENTICATOR_APP", "RECOVERY_CODE"];
+    throw new Refusal(401, "second-factor-required", { ticket: user.id, methods });
+  }
+  return begin(user, response);
+}
+
+/** Refuses a well-known password. */
+export function checkNewPassword(field, password) {
+  if (password.includes("password")) {
+    const errors = [{ field, rule: "common", message: "is a well-known password" }];
+    throw new Refusal(400, "malformed-request", { errors });
+  }
+}
+
+/** A new account. A password of null is none. */
+export function addPerson(data, profile, password) {
+  const now = data.at(0);
+  const more = { emailVerifiedAt: null, timeZone: null, status: "ACTIVE", createdAt: now, updatedAt: now };
+  const person = { id: idOf(profile.handle), weight: "1", avatar: null, locale: null, ...more, ...profile };
+  data.people.push(person);
+  data.passwords.set(person.id, password);
+  return person;
+}
+
 export default (data) => {
-  const begin = (user, response) => {
-    response.setHeader("Set-Cookie", `session=${user.id}; Path=/api/v1/auth; HttpOnly; SameSite=Strict`);
-    return { accessToken: user.id, tokenType: "Bearer", expiresIn: 600, user: accountView(user) };
-  };
   const checkPassword = passwordCheck(data);
   const find = ({ email, handle }) => data.people.find((one) => one.email === email || one.handle === handle);
   return {
@@ -28,11 +56,7 @@ export default (data) => {
       if (user === undefined || body.password !== (data.passwords.get(user.id) ?? PASSWORD)) {
         throw new Refusal(401, "invalid-credentials");
       }
-      if (user.handle === "grace") {
-        const methods = ["AUTHENTICATOR_APP", "RECOVERY_CODE"];
-        throw new Refusal(401, "second-factor-required", { ticket: user.id, methods });
-      }
-      return begin(user, response);
+      return afterFirstStep(user, response);
     },
     "POST /api/v1/auth/login/second-factor": ({ body, response }) => {
       if (body.code !== "123456") {
@@ -69,16 +93,13 @@ export default (data) => {
         throw new Refusal(409, "email-taken");
       }
       const { password, ...profile } = body;
-      if (password.includes("password")) {
-        const errors = [{ field: "password", rule: "common", message: "is a well-known password" }];
-        throw new Refusal(400, "malformed-request", { errors });
-      }
-      const now = data.at(0);
-      const more = { emailVerifiedAt: null, timeZone: null, status: "ACTIVE", createdAt: now, updatedAt: now };
-      const person = { id: idOf(body.handle), weight: "1", avatar: null, locale: null, ...profile, ...more };
-      data.people.push(person);
-      data.passwords.set(person.id, password);
-      return created(accountView(person));
+      checkNewPassword("password", password);
+      return created(accountView(addPerson(data, profile, password)));
+    },
+    "GET /api/v1/auth/password": (asked) => ({ exists: data.passwords.get(signedIn(asked).id) !== null }),
+    "POST /api/v1/auth/password": (asked) => {
+      checkNewPassword("newPassword", asked.body.newPassword);
+      data.passwords.set(signedIn(asked).id, asked.body.newPassword);
     },
     "POST /api/v1/auth/change-password": (asked) => {
       checkPassword(asked);

@@ -41,7 +41,7 @@ export default (data) => {
   const complete = ({ items, summaryHour }) => {
     const kinds = [...new Set(NEWS.map(([kind]) => kind)), "JOINED", "REPLY", "EXECUTION_FAILED"];
     const missing = kinds.filter((kind) => !items.some((one) => one.kind === kind && !one.spaceId));
-    const late = ["JOINED", "JOIN_REQUESTED", "REPLY"];
+    const late = ["JOIN_REQUESTED", "REPLY"];
     const added = missing.map((kind) => ({
       kind,
       spaceId: null,

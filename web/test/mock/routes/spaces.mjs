@@ -42,6 +42,7 @@ export default (data) => {
         about,
         visibility: "PUBLIC",
         joining: "OPEN",
+        ballotLinks: true,
         ...profile,
         ...state,
         ...times,

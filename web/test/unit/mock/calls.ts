@@ -40,6 +40,24 @@ const zoe = { email: "zoe@example.org", handle: "zoe", displayName: "Zoë", pass
 
 /** `{id}` in a path is the id in the last answer that had one. `headers: "etag"` sends the last ETag back. */
 export const CALLS = {
+  "links in mails": [
+    ["GET /links/nonsense", 404],
+    ["GET /links/ACCEPT_INVITATION--zoe", 200],
+    ["POST /auth/login/link", 200, { body: { token: "ACCEPT_INVITATION--zoe", displayName: "Zoë" } }],
+    ["GET /links/ACCEPT_INVITATION--zoe", 410],
+    ["GET /auth/password", 200],
+    ["POST /auth/password", 204, { body: { newPassword: password } }],
+    ["POST /links/RESET_PASSWORD--mei", 400, { body: { password: "password" } }],
+    ["POST /links/RESET_PASSWORD--mei", 200, { body: { password } }],
+    ["GET /auth/login/mail", 200],
+    ["POST /auth/login/mail", 202, { body: { email: zoe.email } }],
+    ["POST /auth/login/code", 401, { body: { email: zoe.email, code: "0" } }],
+    ["POST /auth/login/code", 200, { body: { email: zoe.email, code: "12345678" } }],
+    ["POST /ballot-links", 200, { body: { proposalId: QUAY_ID, token: "BALLOT--mei" } }],
+    ["POST /ballot-links", 403, { body: { proposalId: QUAY_ID, token: "BALLOT--grace" } }],
+    ["GET /notifications/unsubscribe/RESULT--mei", 200],
+    ["POST /notifications/unsubscribe/RESULT--mei", 200, { body: { scope: "ALL" } }],
+  ],
   "signing in": [
     ["POST /auth/register", 201, { body: zoe }],
     ["POST /auth/register", 409, { body: zoe }],

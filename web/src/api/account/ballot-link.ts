@@ -1,0 +1,30 @@
+import { api } from "../client";
+import type { Schemas } from "../types";
+import type { LinkAccess } from "./session";
+
+/** A token this close to its end is renewed first. */
+const MARGIN = 20_000;
+
+/** Exchanges the personal link of a mail for access to one ballot. `onEnd` learns why it could not be renewed. */
+export async function openBallotLink(
+  body: Schemas["BallotLinkRequest"],
+  onEnd: (problem: unknown) => void,
+): Promise<{ grant: Schemas["BallotAccess"]; access: LinkAccess }> {
+  const exchange = async () => {
+    const { data } = await api.post("/api/v1/ballot-links", { body });
+    return { ...data, until: Date.now() + data.expiresIn * 1000 };
+  };
+  let grant = await exchange();
+  const token = async (isRefused: boolean) => {
+    if (isRefused || grant.until - MARGIN < Date.now()) {
+      grant = await exchange().catch((problem) => {
+        onEnd(problem);
+        throw problem;
+      });
+    }
+    return grant.accessToken;
+  };
+  const covers = (address: string) =>
+    address.startsWith(`/api/v1/proposals/${body.proposalId}`) || address === "/api/v1/uploads/addresses";
+  return { grant, access: { voterId: grant.voter.id, covers, token } };
+}
