@@ -76,6 +76,13 @@ final class BallotCounter {
                     "%d is less than the number of ballots, which is %d."
                             .formatted(eligible.voters(), cast.ballots()));
         }
+        long absent = eligible.voters() - cast.ballots();
+        if (eligible.represented() > absent) {
+            throw BadFileException.at(
+                    "eligible.represented",
+                    "%d is more than the number of voters without a ballot, which is %d."
+                            .formatted(eligible.represented(), absent));
+        }
     }
 
     private static Count count(JsonNode ballot, String place) throws BadFileException {

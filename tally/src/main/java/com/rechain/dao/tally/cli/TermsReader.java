@@ -56,12 +56,19 @@ final class TermsReader {
 
     static Eligible eligible(JsonNode given) throws BadFileException {
         ObjectReader reader = ObjectReader.of(given);
-        reader.only("weight", "voters");
+        reader.only("weight", "voters", "represented");
         Optional<BigInteger> weight = reader.sum("weight");
         Optional<Long> voters = reader.whole("voters", 0, Long.MAX_VALUE);
-        if (weight.isEmpty() || voters.isEmpty() || !reader.isFaultless()) {
+        Optional<Long> represented =
+                reader.has("represented")
+                        ? reader.whole("represented", 0, Long.MAX_VALUE)
+                        : Optional.of(0L);
+        if (weight.isEmpty()
+                || voters.isEmpty()
+                || represented.isEmpty()
+                || !reader.isFaultless()) {
             throw BadFileException.of("eligible", reader.faults().getFirst());
         }
-        return new Eligible(weight.get(), voters.get());
+        return new Eligible(weight.get(), voters.get(), represented.get());
     }
 }

@@ -56,13 +56,14 @@ public record Measures(
             case FOR -> inFavour;
             case AGAINST -> against;
             case TURNOUT -> Rational.of(cast.ballots());
+            case PRESENT_OR_REPRESENTED -> Rational.of(cast.ballots() + eligible.represented());
         };
     }
 
     BigInteger eligibleFor(QuorumBase base) {
         return switch (base) {
             case CAST, FOR_ABSTAIN, FOR, AGAINST -> eligible.weight();
-            case TURNOUT -> BigInteger.valueOf(eligible.voters());
+            case TURNOUT, PRESENT_OR_REPRESENTED -> BigInteger.valueOf(eligible.voters());
         };
     }
 

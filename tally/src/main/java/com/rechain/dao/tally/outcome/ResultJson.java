@@ -20,9 +20,13 @@ public final class ResultJson {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("system", rules.system().code());
         json.put("rulesHash", rules.hash());
-        json.putObject("eligible")
-                .put("weight", eligible.weight().toString())
-                .put("voters", Long.toString(eligible.voters()));
+        ObjectNode electorate =
+                json.putObject("eligible")
+                        .put("weight", eligible.weight().toString())
+                        .put("voters", Long.toString(eligible.voters()));
+        if (rules.countsRepresented()) {
+            electorate.put("represented", Long.toString(eligible.represented()));
+        }
         json.putObject("cast")
                 .put("weight", decision.cast().weight().toString())
                 .put("ballots", Long.toString(decision.cast().ballots()));

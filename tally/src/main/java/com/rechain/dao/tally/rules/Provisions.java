@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param finalMinutes the last minutes of the vote, in which ballots cannot be changed under {@link
  *     ChangeOfVote#UNTIL_LAST}; otherwise 0
  * @param survey whether the vote only asks and decides nothing
+ * @param inviteesEligible whether people with an open personal invitation at the start are part of
+ *     the electorate
  */
 public record Provisions(
         @Nullable VetoRule veto,
@@ -22,11 +24,24 @@ public record Provisions(
         long finalMinutes,
         EndingRule ending,
         DelegationRule delegation,
-        boolean survey) {
+        boolean survey,
+        boolean inviteesEligible) {
 
     /** The default values. */
     public static final Provisions USUAL =
             new Provisions(null, null, null, 0, EndingRule.FIXED, DelegationRule.DIRECT, false);
+
+    /** Provisions under which only members are eligible. */
+    public Provisions(
+            @Nullable VetoRule veto,
+            @Nullable DefaultOption defaultOption,
+            @Nullable String tieSeed,
+            long finalMinutes,
+            EndingRule ending,
+            DelegationRule delegation,
+            boolean survey) {
+        this(veto, defaultOption, tieSeed, finalMinutes, ending, delegation, survey, false);
+    }
 
     void write(ObjectNode target) {
         if (veto != null) {
@@ -49,6 +64,9 @@ public record Provisions(
         }
         if (survey) {
             target.put("survey", true);
+        }
+        if (inviteesEligible) {
+            target.put("inviteesEligible", true);
         }
     }
 }

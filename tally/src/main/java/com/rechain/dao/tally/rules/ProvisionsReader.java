@@ -25,7 +25,12 @@ final class ProvisionsReader {
                 Optional.ofNullable(part("ending", EndingRule::read)).orElse(EndingRule.FIXED),
                 Optional.ofNullable(part("delegation", DelegationRule::read))
                         .orElse(DelegationRule.DIRECT),
-                reader.has("survey") && reader.flag("survey").orElse(false));
+                flag("survey"),
+                flag("inviteesEligible"));
+    }
+
+    private boolean flag(String field) {
+        return reader.has(field) && reader.flag(field).orElse(false);
     }
 
     private <T> @Nullable T part(String field, Function<ObjectReader, Optional<T>> read) {

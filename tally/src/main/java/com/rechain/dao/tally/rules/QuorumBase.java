@@ -16,5 +16,10 @@ public enum QuorumBase implements Coded {
      */
     AGAINST,
     /** Voters instead of weight: ballots among all eligible voters. */
-    TURNOUT
+    TURNOUT,
+    /**
+     * Like {@link #TURNOUT}, but a voter without a ballot counts too if a delegate has cast any of
+     * the voter's weight.
+     */
+    PRESENT_OR_REPRESENTED
 }

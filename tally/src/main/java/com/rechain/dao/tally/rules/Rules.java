@@ -230,6 +230,16 @@ public record Rules(
         return provisions.delegation();
     }
 
+    /** Whether people with an open personal invitation at the start are part of the electorate. */
+    public boolean inviteesEligible() {
+        return provisions.inviteesEligible();
+    }
+
+    /** Whether the quorum counts voters whose weight a delegate has cast. */
+    public boolean countsRepresented() {
+        return quorum.base() == QuorumBase.PRESENT_OR_REPRESENTED;
+    }
+
     /** What can change the end of the vote. */
     public EndingRule ending() {
         return provisions.ending();

@@ -76,8 +76,10 @@ final class RulesConsistency {
                         "base-of-system",
                         "The quorum of an optimistic vote counts the weight against. Use AGAINST.");
             }
-        } else if (base != QuorumBase.CAST && base != QuorumBase.TURNOUT) {
-            refuseBase("quorum.base", base, "CAST or TURNOUT");
+        } else if (base != QuorumBase.CAST
+                && base != QuorumBase.TURNOUT
+                && base != QuorumBase.PRESENT_OR_REPRESENTED) {
+            refuseBase("quorum.base", base, "CAST, TURNOUT or PRESENT_OR_REPRESENTED");
         }
     }
 

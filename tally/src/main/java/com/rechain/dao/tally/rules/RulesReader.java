@@ -31,6 +31,7 @@ final class RulesReader {
                 "ending",
                 "delegation",
                 "survey",
+                "inviteesEligible",
                 "edition");
         Optional<SystemName> system = reader.coded("system", SystemName.class);
         Optional<Method> method = system.flatMap(this::method);

@@ -70,6 +70,10 @@ public record RulesSchema(
         @Schema(description = "Whether the vote is a survey, which decides nothing.")
                 boolean survey,
         @Schema(
+                        description =
+                                "Whether people with an open personal invitation at the start count as eligible. They can vote once they accept.")
+                boolean inviteesEligible,
+        @Schema(
                         enumeration = {"1", "2"},
                         description =
                                 "Which edition of the rules for ties applies. Complete rules without it use the first edition.")
@@ -86,7 +90,16 @@ public record RulesSchema(
             description =
                     "The participation that a vote needs: an amount of weight, or a share of all weight.")
     public record Quorum(
-            @Schema(enumeration = {"CAST", "FOR_ABSTAIN", "FOR", "AGAINST", "TURNOUT"}) String base,
+            @Schema(
+                            enumeration = {
+                                "CAST",
+                                "FOR_ABSTAIN",
+                                "FOR",
+                                "AGAINST",
+                                "TURNOUT",
+                                "PRESENT_OR_REPRESENTED"
+                            })
+                    String base,
             @Schema(enumeration = {"GT", "GE"}) String comparison,
             @Schema(pattern = NUMBER) String amount,
             @Schema(pattern = NUMBER) String numerator,
