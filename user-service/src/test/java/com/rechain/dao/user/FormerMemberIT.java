@@ -77,6 +77,7 @@ class FormerMemberIT {
                         "GET " + SPACE + "/members/export/checksum",
                         "GET " + SPACE + "/settings",
                         "GET " + SPACE + "/power/{userId}",
+                        "GET " + SPACE + "/electorate",
                         "GET " + SPACE + "/delegates",
                         "GET " + SPACE + "/delegations",
                         "POST " + SPACE + "/join")

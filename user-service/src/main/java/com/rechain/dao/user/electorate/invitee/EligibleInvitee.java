@@ -1,0 +1,17 @@
+package com.rechain.dao.user.electorate.invitee;
+
+import com.rechain.dao.user.weight.Weight;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A person who is invited and not a member yet.
+ *
+ * @param invitationIds all open invitations of the person, newest first
+ * @param weight what the newest one offers
+ */
+public record EligibleInvitee(List<UUID> invitationIds, Weight weight) {
+    public EligibleInvitee {
+        invitationIds = List.copyOf(invitationIds);
+    }
+}
