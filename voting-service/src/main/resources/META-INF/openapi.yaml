@@ -98,6 +98,9 @@ components:
           properties:
             weight: {$ref: "#/components/schemas/WholeNumber"}
             voters: {$ref: "#/components/schemas/WholeNumber"}
+            represented:
+              $ref: "#/components/schemas/WholeNumber"
+              description: Voters without a ballot whose weight a delegate has cast. Only if the quorum counts them.
         cast:
           type: object
           required: [weight, ballots]
@@ -210,9 +213,9 @@ components:
     Measure:
       description: >-
         What a bar measures: weight cast, in favour, against, for or abstaining, for or against, all that is eligible; or the
-        number of voters (TURNOUT)
+        number of voters (TURNOUT), also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED)
       type: string
-      enum: [CAST, FOR, AGAINST, FOR_ABSTAIN, FOR_AGAINST, ELIGIBLE, TURNOUT]
+      enum: [CAST, FOR, AGAINST, FOR_ABSTAIN, FOR_AGAINST, ELIGIBLE, TURNOUT, PRESENT_OR_REPRESENTED]
     Comparison:
       description: GT for more than, GE for at least
       type: string
@@ -268,6 +271,7 @@ components:
         weight: {$ref: "#/components/schemas/WholeNumber"}
         eligibleVoters: {$ref: "#/components/schemas/WholeNumber"}
         eligibleWeight: {$ref: "#/components/schemas/WholeNumber"}
+        represented: {$ref: "#/components/schemas/WholeNumber"}
     ScoreStep:
       description: What an option came to
       type: object

@@ -33,9 +33,14 @@ final class ElectorateChecks {
             """;
     private static final String ENTRIES =
             """
-            SELECT voter_id, own_weight, received_weight, sources_root, leaf_hash FROM electorate_entry
-            WHERE proposal_id = ? ORDER BY voter_id\
+            SELECT voter_id, own_weight, received_weight, sources_root, leaf_hash FROM electorate_entry entry
+            WHERE proposal_id = ? AND NOT EXISTS (
+                SELECT 1 FROM electorate_invitee invitee
+                WHERE invitee.proposal_id = entry.proposal_id AND invitee.voter_id = entry.voter_id)
+            ORDER BY voter_id\
             """;
+    private static final String INVITEES =
+            "SELECT DISTINCT invitee_id, weight FROM electorate_invitee WHERE proposal_id = ? ORDER BY invitee_id";
     private static final String FLOWS =
             "SELECT target_id, owner_id, amount, path FROM electorate_flow WHERE proposal_id = ? ORDER BY flow_no";
     private static final String LEDGER =
@@ -145,6 +150,17 @@ final class ElectorateChecks {
                     if (Math.floorMod(voter.hashCode(), ENTRIES_PER_CHECK) == 0) {
                         sampled.put(voter.voterId(), voter.ownWeight());
                     }
+                });
+        Sql.each(
+                voting,
+                INVITEES,
+                List.of(electorate.id()),
+                row -> {
+                    BigInteger weight = Sql.number(row, 2);
+                    tree.append(
+                            new EligibleVoter(Sql.id(row, 1), weight, BigInteger.ZERO, null)
+                                    .leafHash());
+                    total[0] = total[0].add(weight);
                 });
         roots.equal(
                 electorate.id(),

@@ -29,6 +29,12 @@ final class VoteChecks {
             SELECT proposal_id, choice, SUM(weight), SUM(ballots) FROM tally_counter
             WHERE proposal_id IN %s GROUP BY proposal_id, choice\
             """;
+    private static final String REPRESENTED =
+            """
+            SELECT f.proposal_id, COUNT(DISTINCT f.owner_id) FROM electorate_flow f
+            JOIN ballot b ON b.proposal_id = f.proposal_id AND b.voter_id = f.target_id
+            WHERE f.proposal_id IN %s AND f.overridden_by IS NULL GROUP BY f.proposal_id\
+            """;
     private static final String RESULTS =
             """
             SELECT r.proposal_id, r.outcome, r.document, r.result_hash, e.total_weight, e.voters, e.merkle_root
@@ -92,6 +98,12 @@ final class VoteChecks {
 
     private void results(Map<UUID, Box> boxes, Map<UUID, Tally> recount, String in, List<UUID> ids)
             throws SQLException {
+        Map<UUID, Long> represented = new HashMap<>();
+        Sql.each(
+                voting,
+                REPRESENTED.formatted(in),
+                ids,
+                row -> represented.put(Sql.id(row, 1), row.getLong(2)));
         Map<UUID, String> outcomes = new HashMap<>();
         Sql.each(
                 voting,
@@ -100,7 +112,11 @@ final class VoteChecks {
                 row -> {
                     UUID id = Sql.id(row, 1);
                     Box box = Objects.requireNonNull(boxes.get(id));
-                    Eligible eligible = new Eligible(Sql.number(row, 5), row.getLong(6));
+                    Eligible eligible =
+                            new Eligible(
+                                    Sql.number(row, 5),
+                                    row.getLong(6),
+                                    represented.getOrDefault(id, 0L));
                     Tally tally = Objects.requireNonNull(recount.get(id));
                     Decision decision =
                             box.system().decide(tally, box.choices().size(), box.rules(), eligible);

@@ -30,6 +30,7 @@ public final class FakeSpace {
     private final ConcurrentNavigableMap<String, NavigableMap<Instant, BigInteger>> weights =
             new ConcurrentSkipListMap<>();
     private final List<String> delegations = new CopyOnWriteArrayList<>();
+    private final FakeInvitations invitations = new FakeInvitations(this);
 
     private final Map<String, String> orders = new ConcurrentHashMap<>();
     private volatile int orderStatus = 200;
@@ -51,6 +52,10 @@ public final class FakeSpace {
 
     public UUID id() {
         return id;
+    }
+
+    public FakeInvitations invitations() {
+        return invitations;
     }
 
     /** Its name and slug. */

@@ -102,6 +102,8 @@ public final class FakeUserService implements AutoCloseable {
                 HttpStub.answer(exchange, 200, JSON, endedSessions());
             } else if (path.equals(FakeFileUses.PATH)) {
                 files.answer(exchange);
+            } else if (path.equals("/internal/v1/memberships")) {
+                HttpStub.answer(exchange, 200, JSON, memberships(exchange));
             } else if (path.startsWith(OPERATORS)) {
                 operator(exchange, path.substring(OPERATORS.length()));
             } else {
@@ -118,6 +120,13 @@ public final class FakeUserService implements AutoCloseable {
         } else {
             problem(exchange, 404, "not-found");
         }
+    }
+
+    private String memberships(HttpExchange exchange) {
+        UUID userId = UUID.fromString(query(exchange.getRequestURI()).getOrDefault("userId", ""));
+        return spaces.values().stream()
+                .flatMap(space -> space.invitations().memberships(userId))
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     private String endedSessions() {
@@ -138,6 +147,10 @@ public final class FakeUserService implements AutoCloseable {
             HttpStub.answer(exchange, 200, JSON, space.json());
         } else if (path.get(5).equals("electorate")) {
             electorate(exchange, space);
+        } else if (path.get(5).equals("invitees")) {
+            FakeInvitations all = space.invitations();
+            HttpStub.answer(
+                    exchange, 200, JSON, path.size() == 6 ? all.invitees() : all.acceptances());
         } else if (path.get(5).equals("delegations")) {
             HttpStub.answer(exchange, 200, JSON, space.delegations());
         } else if (path.get(5).equals("publishing")) {

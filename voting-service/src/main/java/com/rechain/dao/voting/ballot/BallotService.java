@@ -15,6 +15,8 @@ import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.change.VoteChanges;
 import com.rechain.dao.voting.electorate.ElectorateReads;
 import com.rechain.dao.voting.electorate.Voter;
+import com.rechain.dao.voting.electorate.invitee.Admission;
+import com.rechain.dao.voting.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.tally.TallyAnnouncer;
 import com.rechain.dao.voting.writer.cast.Cast;
 import com.rechain.dao.voting.writer.cast.CastOutcome.Accepted;
@@ -24,11 +26,11 @@ import com.rechain.dao.voting.writer.cast.CurrentBallot;
 import com.rechain.dao.voting.writer.cast.KeyedRequest;
 import com.rechain.dao.voting.writer.decision.BallotRules;
 import com.rechain.dao.voting.writer.decision.Ruling;
-import com.rechain.dao.voting.writer.queue.BallotWriter;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,20 +41,22 @@ import org.jspecify.annotations.Nullable;
 public class BallotService {
     private static final String OPERATION = "PUT ballot";
 
-    private final BallotWriter writer;
+    private final AdmittingWriter writer;
     private final TallyAnnouncer announcer;
     private final VoteChanges changes;
     private final BallotReads ballots;
     private final ElectorateReads electorate;
+    private final InviteeService invitees;
     private final Primary primary;
     private final Clock clock;
 
     BallotService(
-            BallotWriter writer,
+            AdmittingWriter writer,
             TallyAnnouncer announcer,
             VoteChanges changes,
             BallotReads ballots,
             ElectorateReads electorate,
+            InviteeService invitees,
             Primary primary,
             Clock clock) {
         this.writer = writer;
@@ -60,6 +64,7 @@ public class BallotService {
         this.changes = changes;
         this.ballots = ballots;
         this.electorate = electorate;
+        this.invitees = invitees;
         this.primary = primary;
         this.clock = clock;
     }
@@ -114,11 +119,17 @@ public class BallotService {
         return BallotRules.decide(
                 cast,
                 row,
-                electorate
-                        .voter(cast.box().proposalId(), cast.voterId())
-                        .map(Voter::weight)
-                        .orElse(null),
+                voter(cast.box(), cast.voterId()).map(Voter::weight).orElse(null),
                 current);
+    }
+
+    private Optional<Voter> voter(Box box, UUID voterId) {
+        return electorate
+                .voter(box.proposalId(), voterId)
+                .or(() ->
+                        invitees.admit(voterId, box) == Admission.INVITED
+                                ? electorate.voter(box.proposalId(), voterId)
+                                : Optional.empty());
     }
 
     private Cast cast(

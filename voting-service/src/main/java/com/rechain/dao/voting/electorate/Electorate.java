@@ -16,13 +16,16 @@ public record Electorate(
         UUID proposalId,
         @Schema(description = "Members and weights are those of this instant") Instant at,
         @Schema(enumeration = {"WAITING", "READY"}) String state,
-        @Schema(description = "The number of voters, including delegates without own weight")
+        @Schema(
+                        description =
+                                "The number of voters, including delegates without own weight, and invitees if the rules count them")
                 @Nullable Long voters,
         @Schema(ref = "WholeNumber", description = "The sum of all own weights")
                 @Nullable String totalWeight,
         @Schema(
                         ref = "Sha256",
-                        description = "RFC 6962 root over the voters' leafHash, sorted by user id")
+                        description =
+                                "RFC 6962 root over the voters' leafHash, sorted by user id; those of invitees follow, sorted by inviteeId")
                 @Nullable String merkleRoot,
         @Nullable Instant readyAt) {
 

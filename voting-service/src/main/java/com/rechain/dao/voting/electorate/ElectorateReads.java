@@ -4,8 +4,10 @@ import com.rechain.dao.platform.paging.Cursor;
 import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
+import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.electorate.FlowRows.FlowQuery;
 import com.rechain.dao.voting.electorate.VoterView.FlowView;
+import com.rechain.dao.voting.electorate.invitee.InviteeRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.UUID;
@@ -34,12 +36,17 @@ public class ElectorateReads {
     }
 
     /** The voter's weight, with the delegations that it comes from and goes to. */
-    VoterView explained(UUID proposalId, Voter voter) {
+    VoterView explained(Box box, Voter voter) {
+        UUID proposalId = box.proposalId();
         FlowQuery query = new FlowQuery(proposalId, voter.voterId(), BEFORE_ALL, PageLimit.MAXIMUM);
         return reads.read(connection ->
                 VoterView.of(
                         proposalId,
                         voter,
+                        box.rules().inviteesEligible()
+                                ? InviteeRows.inviteeOf(connection, proposalId, voter.voterId())
+                                        .orElse(null)
+                                : null,
                         FlowRows.received(connection, query),
                         FlowRows.given(connection, query)));
     }

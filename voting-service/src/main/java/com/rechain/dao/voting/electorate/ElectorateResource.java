@@ -5,9 +5,11 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.electorate.VoterView.FlowView;
+import com.rechain.dao.voting.electorate.invitee.InviteeService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -15,6 +17,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -33,13 +36,19 @@ public class ElectorateResource {
     private final BoxAccess access;
     private final Boxes boxes;
     private final ElectorateReads electorates;
+    private final InviteeService invitees;
     private final CurrentCaller caller;
 
     ElectorateResource(
-            BoxAccess access, Boxes boxes, ElectorateReads electorates, CurrentCaller caller) {
+            BoxAccess access,
+            Boxes boxes,
+            ElectorateReads electorates,
+            InviteeService invitees,
+            CurrentCaller caller) {
         this.access = access;
         this.boxes = boxes;
         this.electorates = electorates;
+        this.invitees = invitees;
         this.caller = caller;
     }
 
@@ -127,8 +136,26 @@ public class ElectorateResource {
         Optional<VoterView> view =
                 electorates
                         .voter(box.proposalId(), userId)
-                        .map(voter -> electorates.explained(box.proposalId(), voter));
+                        .or(() -> admitted(box, userId))
+                        .map(voter -> electorates.explained(box, voter));
         return boxes.isSealed(box) ? view.map(VoterView::sealed) : view;
+    }
+
+    /** The entry of a caller who may just have accepted an invitation. */
+    private Optional<Voter> admitted(Box box, UUID userId) {
+        if (!caller.userId().equals(Optional.of(userId))) {
+            return Optional.empty();
+        }
+        return switch (invitees.admit(userId, box)) {
+            case INVITED -> electorates.voter(box.proposalId(), userId);
+            case NOT_INVITED -> Optional.empty();
+            case UNKNOWN ->
+                    throw new ProblemException(
+                            PlatformProblem.UNAVAILABLE
+                                    .with(
+                                            "Your invitations cannot be looked up at the moment. Try again.")
+                                    .retryAfter(Duration.ofSeconds(1)));
+        };
     }
 
     /** An electorate that is still being written is not shown. */

@@ -20,6 +20,11 @@ public record Voter(
         @Nullable String sourcesRoot,
         BigInteger overriddenWeight) {
 
+    /** The entry of an invitee as it is frozen: under its own id, without delegated weight. */
+    public static Voter invitee(UUID inviteeId, BigInteger weight) {
+        return new Voter(inviteeId, weight, BigInteger.ZERO, null, BigInteger.ZERO);
+    }
+
     /** The weight of a ballot of this voter now. */
     public BigInteger weight() {
         return ownWeight.add(receivedWeight).subtract(overriddenWeight);

@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record VoterView(
         UUID proposalId,
         UUID userId,
+        @Schema(
+                        description =
+                                "Only for a voter who was an invitee at the start: the id that leafHash has in place of userId")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable UUID inviteeId,
         @Schema(ref = "WholeNumber") String ownWeight,
         @Schema(ref = "WholeNumber", description = "Delegated by others, as it was frozen")
                 String receivedWeight,
@@ -81,6 +86,7 @@ public record VoterView(
         return new VoterView(
                 proposalId,
                 userId,
+                inviteeId,
                 ownWeight,
                 receivedWeight,
                 null,
@@ -92,15 +98,21 @@ public record VoterView(
     }
 
     static VoterView of(
-            UUID proposalId, Voter voter, List<FlowView> received, List<FlowView> given) {
+            UUID proposalId,
+            Voter voter,
+            @Nullable UUID inviteeId,
+            List<FlowView> received,
+            List<FlowView> given) {
+        Voter frozen = inviteeId == null ? voter : Voter.invitee(inviteeId, voter.ownWeight());
         return new VoterView(
                 proposalId,
                 voter.voterId(),
+                inviteeId,
                 voter.ownWeight().toString(),
                 voter.receivedWeight().toString(),
                 voter.overriddenWeight().toString(),
                 voter.weight().toString(),
-                HexFormat.of().formatHex(voter.leafHash()),
+                HexFormat.of().formatHex(frozen.leafHash()),
                 voter.sourcesRoot(),
                 received,
                 given);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.outcome.Verdict;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One step from the ballots to the outcome. Its sentence is made only from its own fields. Fields
@@ -31,15 +32,25 @@ public sealed interface Step
     @JsonProperty("text")
     String text();
 
-    /** How many voted, and how many could have voted. */
-    record Turnout(String ballots, String weight, String eligibleVoters, String eligibleWeight)
+    /**
+     * How many voted, and how many could have voted.
+     *
+     * @param represented how many more were represented; null unless the quorum counts them
+     */
+    record Turnout(
+            String ballots,
+            String weight,
+            String eligibleVoters,
+            String eligibleWeight,
+            @Nullable String represented)
             implements Step {
         static Turnout of(JsonNode result) {
             return new Turnout(
                     result.at("/cast/ballots").asText(),
                     result.at("/cast/weight").asText(),
                     result.at("/eligible/voters").asText(),
-                    result.at("/eligible/weight").asText());
+                    result.at("/eligible/weight").asText(),
+                    result.at("/eligible/represented").textValue());
         }
 
         @Override
@@ -49,8 +60,14 @@ public sealed interface Step
 
         @Override
         public String text() {
-            return "%s ballots with a weight of %s were cast; %s voters with a weight of %s could have."
-                    .formatted(ballots, weight, eligibleVoters, eligibleWeight);
+            String cast =
+                    "%s ballots with a weight of %s were cast; %s voters with a weight of %s could have."
+                            .formatted(ballots, weight, eligibleVoters, eligibleWeight);
+            return represented == null
+                    ? cast
+                    : cast
+                            + " Delegates represented %s of those who did not vote."
+                                    .formatted(represented);
         }
     }
 

@@ -1,10 +1,11 @@
 package com.rechain.dao.voting.result;
 
 import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.record.CertifiedResult;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.electorate.Electorate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the canonical result. The same rules, electorate and ballots always give the same bytes,
@@ -13,7 +14,12 @@ import com.rechain.dao.voting.electorate.Electorate;
 final class ResultDocument {
     private ResultDocument() {}
 
-    static String of(Box box, BoxStatus row, Electorate electorate, Decision decision) {
+    static String of(
+            Box box,
+            BoxStatus row,
+            Eligible eligible,
+            @Nullable String electorateRoot,
+            Decision decision) {
         return new CertifiedResult(
                         box.proposalId(),
                         box.spaceId(),
@@ -22,6 +28,6 @@ final class ResultDocument {
                         box.startsAt(),
                         row.endsAt(),
                         box.scheduledEnd())
-                .document(electorate.eligible(), electorate.merkleRoot(), decision);
+                .document(eligible, electorateRoot, decision);
     }
 }

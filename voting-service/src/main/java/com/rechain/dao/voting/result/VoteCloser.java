@@ -6,6 +6,7 @@ import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
@@ -13,6 +14,7 @@ import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.change.VoteChanges;
 import com.rechain.dao.voting.electorate.Electorate;
 import com.rechain.dao.voting.electorate.ElectorateRows;
+import com.rechain.dao.voting.electorate.RepresentedRows;
 import com.rechain.dao.voting.tally.TallyRows;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -118,12 +120,13 @@ public class VoteCloser {
             return hold(connection, proposalId);
         }
         Electorate electorate = ElectorateRows.find(connection, proposalId).orElseThrow();
-        Decision decision = box.decide(recount, electorate.eligible());
+        Eligible eligible = RepresentedRows.added(connection, box, electorate.eligible());
+        Decision decision = box.decide(recount, eligible);
         return publish(
                 connection,
                 box,
                 decision.verdict().name(),
-                ResultDocument.of(box, row, electorate, decision));
+                ResultDocument.of(box, row, eligible, electorate.merkleRoot(), decision));
     }
 
     private boolean hold(Connection connection, UUID proposalId) throws SQLException {

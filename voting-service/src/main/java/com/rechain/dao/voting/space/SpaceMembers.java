@@ -50,9 +50,14 @@ public class SpaceMembers {
                                 .holding("whether the user is a member", BYTES)
                                 .living(Duration.ofSeconds(5))
                                 .upTo(MOST_BYTES)
-                                .taggedBy(key -> List.of(Tags.of("members", key.spaceId())))
+                                .taggedBy(key -> List.of(tag(key.spaceId())))
                                 .loadedBy((key, _) -> load(key))
                                 .build());
+    }
+
+    /** The tag of the cached answers about the members of a space. */
+    public static String tag(UUID spaceId) {
+        return Tags.of("members", spaceId);
     }
 
     public Membership find(UUID spaceId, UUID userId) {

@@ -56,6 +56,22 @@ public interface UserServiceApi {
             @QueryParam("limit") int limit);
 
     /**
+     * The people with weight who had an open personal invitation at an instant that is strictly
+     * past.
+     */
+    @GET
+    @Path("/invitees")
+    List<Invitee> invitees(@PathParam("spaceId") UUID spaceId, @QueryParam("at") String at);
+
+    /**
+     * The personal invitations that present members have accepted after an instant, oldest first.
+     */
+    @GET
+    @Path("/invitees/acceptances")
+    List<Acceptance> acceptances(
+            @PathParam("spaceId") UUID spaceId, @QueryParam("since") String since);
+
+    /**
      * Maps an error response to the exception of its status; the client's own mapper has one
      * exception for all.
      */
@@ -87,4 +103,12 @@ public interface UserServiceApi {
     /** A delegation, with its scope as text. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Edge(UUID delegatorId, UUID delegateId, String scope, int basisPoints) {}
+
+    /** An invited person: all of their open invitations, and their weight as a decimal string. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Invitee(List<UUID> invitationIds, String weight) {}
+
+    /** A personal invitation, and the member who has accepted it. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Acceptance(UUID invitationId, UUID userId) {}
 }

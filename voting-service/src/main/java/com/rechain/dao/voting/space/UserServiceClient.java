@@ -3,10 +3,12 @@ package com.rechain.dao.voting.space;
 import com.rechain.dao.voting.space.Membership.Member;
 import com.rechain.dao.voting.space.Membership.NotMember;
 import com.rechain.dao.voting.space.Membership.Unknown;
+import com.rechain.dao.voting.space.MembershipsApi.JoinedSpace;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.ServerErrorException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.faulttolerance.Bulkhead;
@@ -38,9 +40,11 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @Bulkhead(32)
 public class UserServiceClient {
     private final UserServiceApi users;
+    private final MembershipsApi memberships;
 
-    UserServiceClient(@RestClient UserServiceApi users) {
+    UserServiceClient(@RestClient UserServiceApi users, @RestClient MembershipsApi memberships) {
         this.users = users;
+        this.memberships = memberships;
     }
 
     @Fallback(fallbackMethod = "unknownMember")
@@ -60,6 +64,16 @@ public class UserServiceClient {
         } catch (NotFoundException _) {
             return Optional.empty();
         }
+    }
+
+    /** The spaces of a person as they are now; empty if user-service does not answer. */
+    @Fallback(fallbackMethod = "unknownSpaces")
+    public Optional<List<JoinedSpace>> spacesOf(UUID userId) {
+        return Optional.of(memberships.memberships(userId));
+    }
+
+    Optional<List<JoinedSpace>> unknownSpaces(UUID userId, Throwable cause) {
+        return Optional.empty();
     }
 
     Membership unknownMember(UUID spaceId, UUID userId, Throwable cause) {

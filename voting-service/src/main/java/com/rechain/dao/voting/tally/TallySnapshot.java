@@ -7,6 +7,7 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.electorate.Electorate;
 import com.rechain.dao.voting.electorate.ElectorateRows;
+import com.rechain.dao.voting.electorate.RepresentedRows;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,6 +24,9 @@ record TallySnapshot(BoxStatus row, Tally tally, Eligible eligible) {
                 ElectorateRows.find(connection, box.proposalId())
                         .map(Electorate::eligible)
                         .orElse(new Eligible(BigInteger.ZERO, 0));
-        return new TallySnapshot(row, TallyRows.running(connection, box), eligible);
+        // The ballots first: a represented voter who votes between the two reads must not count
+        // twice.
+        Tally tally = TallyRows.running(connection, box);
+        return new TallySnapshot(row, tally, RepresentedRows.added(connection, box, eligible));
     }
 }

@@ -4,6 +4,8 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.electorate.invitee.InviteeService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.UUID;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds people who can vote on a proposal and have not. It reads the primary, so that people who
- * have just voted are not reminded.
+ * have just voted are not reminded. Invitees are among them once they have accepted.
  */
 @ApplicationScoped
 public class MissingVoterReads {
@@ -25,13 +27,20 @@ public class MissingVoterReads {
             """;
 
     private final PrimaryFirstReads reads;
+    private final Boxes boxes;
+    private final InviteeService invitees;
 
-    MissingVoterReads(PrimaryFirstReads reads) {
+    MissingVoterReads(PrimaryFirstReads reads, Boxes boxes, InviteeService invitees) {
         this.reads = reads;
+        this.boxes = boxes;
+        this.invitees = invitees;
     }
 
     /** A page of them, after the person with the id {@code after}. */
     MissingVoters find(UUID proposalId, @Nullable UUID after, int limit) {
+        if (after == null) {
+            boxes.find(proposalId).ifPresent(invitees::admitAll);
+        }
         List<UUID> voters =
                 reads.read(connection ->
                         Sql.of(MISSING)

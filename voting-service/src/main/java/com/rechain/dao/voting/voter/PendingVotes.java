@@ -6,7 +6,10 @@ import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.sql.SqlFunction;
 import com.rechain.dao.voting.electorate.BoxAccess;
+import com.rechain.dao.voting.electorate.invitee.Admission;
+import com.rechain.dao.voting.electorate.invitee.InviteeService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -45,12 +48,19 @@ public class PendingVotes {
 
     private final ReplicaReads reads;
     private final BoxAccess access;
+    private final InviteeService invitees;
     private final VoteTitles titles;
     private final Clock clock;
 
-    PendingVotes(ReplicaReads reads, BoxAccess access, VoteTitles titles, Clock clock) {
+    PendingVotes(
+            ReplicaReads reads,
+            BoxAccess access,
+            InviteeService invitees,
+            VoteTitles titles,
+            Clock clock) {
         this.reads = reads;
         this.access = access;
+        this.invitees = invitees;
         this.titles = titles;
         this.clock = clock;
     }
@@ -73,8 +83,12 @@ public class PendingVotes {
     /** A page of the list; it can have fewer votes than {@code limit} although more follow. */
     Page<PendingVote> of(UUID voterId, int limit, @Nullable String cursor) {
         Position after = Position.after(cursor, clock.instant());
+        SqlFunction<Connection, List<PendingVote>> query =
+                connection -> open(connection, voterId, after, limit + 1);
         List<PendingVote> votes =
-                reads.read(connection -> open(connection, voterId, after, limit + 1));
+                cursor == null && invitees.admit(voterId) == Admission.INVITED
+                        ? reads.read(ReplicaReads.NEWEST, query).value()
+                        : reads.read(query);
         Page<PendingVote> page =
                 Page.of(
                         votes,

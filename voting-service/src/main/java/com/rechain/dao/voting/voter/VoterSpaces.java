@@ -4,6 +4,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.voting.electorate.VoterSpaceRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,9 +27,6 @@ public class VoterSpaces {
             SELECT voter_id FROM electorate_entry
             WHERE proposal_id = ? AND voter_id > ? ORDER BY voter_id LIMIT ?\
             """;
-    // The hint makes each shard commit its own rows. Only Vitess reads it.
-    private static final String ADD =
-            "INSERT /*vt+ MULTI_SHARD_AUTOCOMMIT=1 */ IGNORE INTO voter_space (voter_id, space_id) VALUES (?, ?)";
     private static final String DONE = "UPDATE box SET voters_listed = TRUE WHERE proposal_id = ?";
     private static final String FIND = "SELECT space_id FROM voter_space WHERE voter_id = ?";
 
@@ -81,8 +79,6 @@ public class VoterSpaces {
     }
 
     private void add(UUID spaceId, List<UUID> voters) {
-        Sql insert = Sql.of(ADD).with(voters.getFirst(), spaceId);
-        voters.stream().skip(1).forEach(voter -> insert.add(", (?, ?)", voter, spaceId));
-        primary.call(insert::update);
+        primary.call(connection -> VoterSpaceRows.add(connection, spaceId, voters));
     }
 }

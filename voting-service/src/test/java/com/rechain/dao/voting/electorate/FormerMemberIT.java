@@ -48,6 +48,7 @@ class FormerMemberIT {
                     .hidesWith(BALLOT, "PUT /api/v1/proposals/{id}/ballot")
                     .doesNotConcern(
                             "GET /api/v1/users/me/ballots",
+                            "GET /api/v1/users/me/ineligible-votes",
                             "GET /api/v1/users/me/pending-votes",
                             "GET /api/v1/users/me/votes");
 

@@ -49,6 +49,10 @@ class PersonColumnsIT {
                     "electorate_flow.owner_id",
                     "electorate_flow.target_id",
                     "electorate_flow_via.via_id",
+                    // Copies of the invitations that user-service hands out.
+                    "electorate_invitee.invitation_id",
+                    "electorate_invitee.invitee_id",
+                    "electorate_invitee.voter_id",
                     "voter_space.voter_id");
 
     BackingServices backing;

@@ -8,14 +8,18 @@ import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.ChoiceText;
+import com.rechain.dao.voting.electorate.RepresentedRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +30,17 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class BallotTables {
     private static final int PAGE = 2_000;
+    private static final List<String> COLUMNS =
+            List.of(
+                    "voterId",
+                    "choiceText",
+                    "choice",
+                    "weight",
+                    "castWeight",
+                    "reason",
+                    "castAt",
+                    "revision",
+                    "ballotHash");
     private static final String READ =
             """
             SELECT ballot.voter_id, ballot.choice, ballot.weight, revision.weight, revision.reason, revision.cast_at,
@@ -57,34 +72,46 @@ public class BallotTables {
     }
 
     private void write(Box box, TableWriter table) throws IOException {
-        table.row(
-                "voterId",
-                "choiceText",
-                "choice",
-                "weight",
-                "castWeight",
-                "reason",
-                "castAt",
-                "revision",
-                "ballotHash");
+        // Only such votes have the column, so that the checksums of all others stay.
+        Map<UUID, Long> represented =
+                box.rules().countsRepresented()
+                        ? reads.read(connection ->
+                                RepresentedRows.byDelegate(connection, box.proposalId()))
+                        : null;
+        List<Object> names = new ArrayList<>(COLUMNS);
+        if (represented != null) {
+            names.add("represented");
+        }
+        table.row(names.toArray());
         UUID last = Ids.BEFORE_ALL;
         List<Ballot> page;
         do {
             page = page(box.proposalId(), last);
             for (Ballot ballot : page) {
-                table.row(
-                        ballot.voterId(),
-                        ChoiceText.of(box, ballot.choice()),
-                        ballot.choice(),
-                        ballot.weight(),
-                        ballot.castWeight(),
-                        ballot.reason(),
-                        ballot.castAt(),
-                        ballot.revision(),
-                        ballot.hash());
+                List<@Nullable Object> cells = cells(box, ballot);
+                if (represented != null) {
+                    cells.add(represented.getOrDefault(ballot.voterId(), 0L));
+                }
+                table.row(cells.toArray());
                 last = ballot.voterId();
             }
         } while (page.size() == PAGE);
+    }
+
+    private static List<@Nullable Object> cells(Box box, Ballot ballot) {
+        List<@Nullable Object> cells = new ArrayList<>();
+        Collections.addAll(
+                cells,
+                ballot.voterId(),
+                ChoiceText.of(box, ballot.choice()),
+                ballot.choice(),
+                ballot.weight(),
+                ballot.castWeight(),
+                ballot.reason(),
+                ballot.castAt(),
+                ballot.revision(),
+                ballot.hash());
+        return cells;
     }
 
     private List<Ballot> page(UUID proposalId, UUID after) {

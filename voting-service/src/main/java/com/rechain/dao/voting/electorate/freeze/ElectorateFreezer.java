@@ -11,6 +11,7 @@ import com.rechain.dao.voting.electorate.Voter;
 import com.rechain.dao.voting.space.UserServiceApi.ElectoratePage;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -73,10 +74,7 @@ public class ElectorateFreezer {
 
     private void attempt(Lease lease) {
         try {
-            clear(lease);
-            FrozenFlows flows = source.flows(lease, box(lease), () -> whileLeased(lease, _ -> 0));
-            copy(lease, flows);
-            finish(lease, flows, copyEntries(lease, flows));
+            freeze(lease, box(lease));
             count("frozen");
         } catch (LeaseLostException e) {
             LOG.warn(e.getMessage());
@@ -94,6 +92,25 @@ public class ElectorateFreezer {
         }
     }
 
+    private void freeze(Lease lease, Box box) {
+        clear(lease);
+        List<FrozenInvitee> invitees = source.invitees(lease, box);
+        BigInteger invited =
+                invitees.stream()
+                        .map(FrozenInvitee::weight)
+                        .reduce(BigInteger.ZERO, BigInteger::add);
+        FrozenFlows flows = source.flows(lease, box, invited, () -> whileLeased(lease, _ -> 0));
+        copy(lease, flows);
+        ElectorateTotals totals = copyEntries(lease, flows);
+        invitees.forEach(totals::add);
+        inChunks(
+                lease,
+                invitees,
+                (connection, _, chunk) ->
+                        FrozenInviteeRows.insert(connection, lease.proposalId(), chunk));
+        finish(lease, flows, totals, !invitees.isEmpty());
+    }
+
     private Box box(Lease lease) {
         return primary.call(connection -> BoxRows.find(connection, lease.proposalId()))
                 .orElseThrow(() ->
@@ -104,16 +121,17 @@ public class ElectorateFreezer {
         int most = config.chunkSize();
         int deleted;
         do {
-            deleted =
-                    whileLeased(
-                            lease,
-                            connection ->
-                                    Math.max(
-                                            FrozenEntryRows.clear(
-                                                    connection, lease.proposalId(), most),
-                                            FrozenFlowRows.clear(
-                                                    connection, lease.proposalId(), most)));
+            deleted = whileLeased(lease, connection -> clear(connection, lease.proposalId(), most));
         } while (deleted == most);
+    }
+
+    /** Deletes up to {@code limit} rows of each table; returns the largest number. */
+    private static int clear(Connection connection, UUID proposalId, int limit)
+            throws SQLException {
+        int entries = FrozenEntryRows.clear(connection, proposalId, limit);
+        int flows = FrozenFlowRows.clear(connection, proposalId, limit);
+        int invitees = FrozenInviteeRows.clear(connection, proposalId, limit);
+        return Math.max(entries, Math.max(flows, invitees));
     }
 
     private void copy(Lease lease, FrozenFlows flows) {
@@ -159,7 +177,8 @@ public class ElectorateFreezer {
         }
     }
 
-    private void finish(Lease lease, FrozenFlows flows, ElectorateTotals totals) {
+    private void finish(
+            Lease lease, FrozenFlows flows, ElectorateTotals totals, boolean hasInvitees) {
         Instant now = clock.instant();
         whileLeased(
                 lease,
@@ -167,6 +186,9 @@ public class ElectorateFreezer {
                     FrozenEntryRows.ready(connection, lease.proposalId(), totals, now);
                     if (!flows.all().isEmpty()) {
                         FrozenFlowRows.markDelegated(connection, lease.proposalId());
+                    }
+                    if (hasInvitees) {
+                        FrozenInviteeRows.mark(connection, lease.proposalId());
                     }
                     if (!BoxRows.move(
                             connection, lease.proposalId(), BoxState.WAITING, BoxState.OPEN)) {

@@ -24,6 +24,15 @@ final class ElectorateTotals {
                     "user-service sent an electorate that is not sorted by id");
         }
         last = voter.voterId();
+        append(voter);
+    }
+
+    /** Adds an invitee. Their leaves follow those of all members. */
+    void add(FrozenInvitee invitee) {
+        append(Voter.invitee(invitee.id(), invitee.weight()));
+    }
+
+    private void append(Voter voter) {
         // Only own weights: received weight is the own weight of another voter.
         Weights.requireValid(voter.weight());
         tree.append(voter.leafHash());

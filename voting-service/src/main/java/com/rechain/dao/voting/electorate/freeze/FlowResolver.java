@@ -41,25 +41,32 @@ class FlowResolver {
     /**
      * All flows of a vote.
      *
+     * @param invited the weight of the invitees, which is part of what a cap is a share of
      * @param keepLease called before each request to user-service: renews the lease, or throws if
      *     it is lost
      */
-    FrozenFlows flows(Lease lease, Box box, Runnable keepLease) {
+    FrozenFlows flows(Lease lease, Box box, BigInteger invited, Runnable keepLease) {
         if (box.rules().delegation().depth() == 0) {
             return FrozenFlows.NONE;
         }
         Map<UUID, List<Delegation>> inForce =
                 new Occasion(box.proposalId(), box.labels())
                         .inForce(delegations(lease, box, keepLease));
-        return inForce.isEmpty() ? FrozenFlows.NONE : flows(lease, box, inForce, keepLease);
+        return inForce.isEmpty()
+                ? FrozenFlows.NONE
+                : flows(lease, box, inForce, invited, keepLease);
     }
 
     private FrozenFlows flows(
-            Lease lease, Box box, Map<UUID, List<Delegation>> inForce, Runnable keepLease) {
+            Lease lease,
+            Box box,
+            Map<UUID, List<Delegation>> inForce,
+            BigInteger invited,
+            Runnable keepLease) {
         Set<UUID> concerned = new HashSet<>(inForce.keySet());
         inForce.values().forEach(some -> some.forEach(edge -> concerned.add(edge.delegateId())));
         Map<UUID, BigInteger> own = new HashMap<>();
-        BigInteger total = BigInteger.ZERO;
+        BigInteger total = invited;
         UUID after = null;
         do {
             keepLease.run();
@@ -93,6 +100,13 @@ class FlowResolver {
             after = page.next();
         } while (after != null);
         return all;
+    }
+
+    /** The invitees of a vote; none if its rules do not count them. */
+    List<FrozenInvitee> invitees(Lease lease, Box box) {
+        return box.rules().inviteesEligible()
+                ? FrozenInvitee.of(users.invitees(lease.spaceId(), lease.takenAt().toString()))
+                : List.of();
     }
 
     /** A page of voters with their own weights. */

@@ -15,8 +15,12 @@ import java.util.Optional;
  */
 public record VoteEndRules(Box box, Eligible eligible, Tally counted) {
 
-    /** Why the end moves, or empty if it does not. An early end wins over an extension. */
-    public Optional<WindowMoved.Reason> after(BatchPlan plan) {
+    /**
+     * Why the end moves, or empty if it does not. An early end wins over an extension.
+     *
+     * @param then the electorate with the voters who are represented after the new ballots
+     */
+    public Optional<WindowMoved.Reason> after(BatchPlan plan, Eligible then) {
         Tally tally = box.system().emptyTally(box.choices().size());
         tally.merge(counted);
         plan.counters()
@@ -26,20 +30,20 @@ public record VoteEndRules(Box box, Eligible eligible, Tally counted) {
                     }
                 });
         return box.system()
-                .endsEarly(tally, box.choices().size(), box.rules(), eligible)
+                .endsEarly(tally, box.choices().size(), box.rules(), then)
                 .map(VoteEndRules::named)
-                .or(() -> extension(tally));
+                .or(() -> extension(tally, then));
     }
 
-    private Optional<WindowMoved.Reason> extension(Tally tally) {
-        boolean reached = !hasQuorum(counted) && hasQuorum(tally);
+    private Optional<WindowMoved.Reason> extension(Tally tally, Eligible then) {
+        boolean reached = !hasQuorum(counted, eligible) && hasQuorum(tally, then);
         return reached && box.rules().ending().extensionSeconds() > 0
                 ? Optional.of(WindowMoved.Reason.EXTENDED)
                 : Optional.empty();
     }
 
-    private boolean hasQuorum(Tally tally) {
-        return box.system().quorum(tally, box.rules(), eligible).holds();
+    private boolean hasQuorum(Tally tally, Eligible electorate) {
+        return box.system().quorum(tally, box.rules(), electorate).holds();
     }
 
     private static WindowMoved.Reason named(EarlyEnd end) {

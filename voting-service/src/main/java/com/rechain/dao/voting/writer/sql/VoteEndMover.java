@@ -7,6 +7,7 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.WindowMoved;
 import com.rechain.dao.voting.electorate.ElectorateRows;
+import com.rechain.dao.voting.electorate.RepresentedRows;
 import com.rechain.dao.voting.tally.TallyRows;
 import com.rechain.dao.voting.writer.cast.Cast;
 import com.rechain.dao.voting.writer.decision.BatchFacts;
@@ -77,14 +78,31 @@ final class VoteEndMover {
     private Optional<WindowMoved> move(Box box, BatchPlan plan, Instant now) throws SQLException {
         Eligible eligible =
                 ElectorateRows.find(connection, box.proposalId()).orElseThrow().eligible();
-        VoteEndRules rules = new VoteEndRules(box, eligible, TallyRows.running(connection, box));
-        if (rules.after(plan).isEmpty()) {
+        VoteEndRules rules =
+                new VoteEndRules(
+                        box,
+                        RepresentedRows.added(connection, box, eligible),
+                        TallyRows.running(connection, box));
+        if (reason(rules, plan).isEmpty()) {
             return Optional.empty();
         }
         Cause cause = cause(box, rules);
         return end(box, cause)
                 .map(end ->
                         new WindowMoved(box.proposalId(), box.spaceId(), end, cause.reason(), now));
+    }
+
+    private Optional<WindowMoved.Reason> reason(VoteEndRules rules, BatchPlan plan)
+            throws SQLException {
+        List<UUID> voters =
+                plan.recorded().stream()
+                        .map(BatchPlan.Recorded::cast)
+                        .filter(cast -> cast.box().equals(rules.box()))
+                        .map(Cast::voterId)
+                        .toList();
+        return rules.after(
+                plan,
+                RepresentedRows.addedAfter(connection, rules.box(), rules.eligible(), voters));
     }
 
     /**
@@ -100,12 +118,12 @@ final class VoteEndMover {
      * they were received. So the end is set after the ballot that was received last, not after the
      * one that was queued last: otherwise ballots that count would be too late.
      */
-    private Cause cause(Box box, VoteEndRules rules) {
+    private Cause cause(Box box, VoteEndRules rules) throws SQLException {
         for (int i = 0; i < batch.size(); i++) {
             Cast cast = batch.get(i);
             if (cast.box().equals(box)) {
                 BatchPlan until = BatchPlan.of(batch.subList(0, i + 1), facts);
-                Optional<WindowMoved.Reason> reason = rules.after(until);
+                Optional<WindowMoved.Reason> reason = reason(rules, until);
                 if (reason.isPresent()) {
                     return new Cause(lastReceived(until, box), reason.get());
                 }

@@ -1,0 +1,86 @@
+package com.rechain.dao.test.fake;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The personal invitations of a {@link FakeSpace}. */
+public final class FakeInvitations {
+    private final FakeSpace space;
+    private final List<String> invitees = new CopyOnWriteArrayList<>();
+    private final Map<UUID, Long> weights = new ConcurrentHashMap<>();
+    private final Map<UUID, UUID> acceptedBy = new ConcurrentHashMap<>();
+    private final Map<UUID, Instant> joinedAt = new ConcurrentHashMap<>();
+
+    FakeInvitations(FakeSpace space) {
+        this.space = space;
+    }
+
+    /** Invites a person, and returns the id of the invitation. */
+    public UUID invite(long weight) {
+        return invite(weight, 1).getFirst();
+    }
+
+    /** Invites one person several times, as by handle and by address. */
+    public List<UUID> invite(long weight, int times) {
+        List<UUID> ids = Stream.generate(UUID::randomUUID).limit(times).toList();
+        ids.forEach(id -> weights.put(id, weight));
+        invitees.add(
+                "{\"invitationIds\":[%s],\"weight\":\"%d\"}"
+                        .formatted(
+                                ids.stream()
+                                        .map("\"%s\""::formatted)
+                                        .collect(Collectors.joining(",")),
+                                weight));
+        return ids;
+    }
+
+    /** Lets an account accept an invitation now. A member keeps role and weight. */
+    public void accept(UUID invitationId, UUID userId) {
+        acceptedBy.put(invitationId, userId);
+        if (space.member(userId).isEmpty()) {
+            Instant now = Instant.now();
+            space.add(userId, "MEMBER", BigInteger.ZERO);
+            space.weigh(userId, now, BigInteger.valueOf(weights.getOrDefault(invitationId, 1L)));
+            joinedAt.put(userId, now);
+        }
+    }
+
+    String invitees() {
+        return "[" + String.join(",", invitees) + "]";
+    }
+
+    String acceptances() {
+        return acceptedBy.entrySet().stream()
+                .filter(accepted -> space.member(accepted.getValue()).isPresent())
+                .map(accepted ->
+                        "{\"invitationId\":\"%s\",\"userId\":\"%s\"}"
+                                .formatted(accepted.getKey(), accepted.getValue()))
+                .collect(Collectors.joining(",", "[", "]"));
+    }
+
+    /** The rows of this space in the list of an account's memberships. */
+    Stream<String> memberships(UUID userId) {
+        if (space.member(userId).isEmpty()) {
+            return Stream.empty();
+        }
+        List<String> accepted =
+                acceptedBy.entrySet().stream()
+                        .filter(one -> one.getValue().equals(userId))
+                        .map(one -> "\"" + one.getKey() + "\"")
+                        .toList();
+        return (accepted.isEmpty() ? Stream.of("null") : accepted.stream())
+                .map(id ->
+                        "{\"spaceId\":\"%s\",\"joinedAt\":\"%s\",\"invitationId\":%s}"
+                                .formatted(
+                                        space.id(),
+                                        joinedAt.getOrDefault(userId, Instant.EPOCH),
+                                        id));
+    }
+}

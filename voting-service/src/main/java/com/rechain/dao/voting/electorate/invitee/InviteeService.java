@@ -1,0 +1,118 @@
+package com.rechain.dao.voting.electorate.invitee;
+
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.electorate.VoterSpaceRows;
+import com.rechain.dao.voting.electorate.invitee.InviteeRows.Invitee;
+import com.rechain.dao.voting.space.MembershipsApi.JoinedSpace;
+import com.rechain.dao.voting.space.SpaceMembers;
+import com.rechain.dao.voting.space.UserServiceApi;
+import com.rechain.dao.voting.space.UserServiceApi.Acceptance;
+import com.rechain.dao.voting.space.UserServiceClient;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/**
+ * Admits people who have accepted an invitation to the open votes that count them. It asks
+ * user-service when the answer is needed, so a person can vote with the next request after
+ * accepting. All methods block, and can be repeated.
+ */
+@ApplicationScoped
+public class InviteeService {
+    private final UserServiceClient users;
+    private final UserServiceApi spaces;
+    private final Primary primary;
+    private final PrimaryFirstReads reads;
+    private final Invalidations invalidations;
+    private final Clock clock;
+
+    InviteeService(
+            UserServiceClient users,
+            @RestClient UserServiceApi spaces,
+            Primary primary,
+            PrimaryFirstReads reads,
+            Invalidations invalidations,
+            Clock clock) {
+        this.users = users;
+        this.spaces = spaces;
+        this.primary = primary;
+        this.reads = reads;
+        this.invalidations = invalidations;
+        this.clock = clock;
+    }
+
+    /** Admits a person to all votes. Asks user-service only if an open vote has invitees. */
+    public Admission admit(UUID userId) {
+        return reads.read(InviteeRows::anyInOpenVotes)
+                ? askAndAdmit(userId)
+                : Admission.NOT_INVITED;
+    }
+
+    /** The same for a person who was not found in the electorate of {@code box}. */
+    public Admission admit(UUID userId, Box box) {
+        return box.rules().inviteesEligible() ? askAndAdmit(userId) : Admission.NOT_INVITED;
+    }
+
+    /** The same for a person whose spaces are known. */
+    public Admission admit(UUID userId, List<JoinedSpace> memberships) {
+        List<JoinedSpace> accepted =
+                memberships.stream().filter(space -> space.invitationId() != null).toList();
+        if (accepted.isEmpty()) {
+            return Admission.NOT_INVITED;
+        }
+        List<Invitee> invitees =
+                reads.read(connection ->
+                        InviteeRows.byInvitations(connection, accepted, clock.instant()));
+        invitees.stream()
+                .filter(invitee -> !invitee.isClaimed())
+                .forEach(invitee -> claim(invitee, userId));
+        return invitees.isEmpty() ? Admission.NOT_INVITED : Admission.INVITED;
+    }
+
+    /**
+     * Admits all who have accepted to one vote, so that a list of its voters is complete.
+     *
+     * @throws RuntimeException if user-service does not answer
+     */
+    public void admitAll(Box box) {
+        if (!box.rules().inviteesEligible()) {
+            return;
+        }
+        Map<UUID, UUID> unclaimed =
+                reads.read(connection ->
+                        InviteeRows.unclaimed(connection, box.proposalId(), clock.instant()));
+        if (unclaimed.isEmpty()) {
+            return;
+        }
+        for (Acceptance accepted : spaces.acceptances(box.spaceId(), box.startsAt().toString())) {
+            UUID inviteeId = unclaimed.get(accepted.invitationId());
+            if (inviteeId != null) {
+                claim(
+                        new Invitee(box.proposalId(), box.spaceId(), inviteeId, false),
+                        accepted.userId());
+            }
+        }
+    }
+
+    private Admission askAndAdmit(UUID userId) {
+        return users.spacesOf(userId)
+                .map(memberships -> admit(userId, memberships))
+                .orElse(Admission.UNKNOWN);
+    }
+
+    private void claim(Invitee invitee, UUID userId) {
+        // First and by itself: the row is in another shard, and does no harm without an entry.
+        primary.call(
+                connection -> VoterSpaceRows.add(connection, invitee.spaceId(), List.of(userId)));
+        if (primary.transact(connection -> InviteeRows.claim(connection, invitee, userId))) {
+            // The cache may still say that the person is not a member of a private space.
+            invalidations.now(List.of(SpaceMembers.tag(invitee.spaceId())));
+        }
+    }
+}
