@@ -3,14 +3,20 @@ import { canonical } from "./canonical";
 import { toHex } from "./hash";
 import { leafHash, rootOf } from "./merkle";
 
-/** The leaf of a voter in the electorate: who, with what weight of their own and of others. */
+/** The leaf of a voter in the electorate: who, with what weight of their own and of others. An invitee was frozen under an id of its own. */
 export async function leafOf({
   userId,
+  inviteeId,
   ownWeight,
   receivedWeight,
   sourcesRoot,
 }: Schemas["VoterView"]): Promise<string> {
-  const entry = { voterId: userId, ownWeight, receivedWeight, ...(sourcesRoot !== null && { sourcesRoot }) };
+  const entry = {
+    voterId: inviteeId ?? userId,
+    ownWeight,
+    receivedWeight,
+    ...(sourcesRoot !== null && { sourcesRoot }),
+  };
   return toHex(await leafHash(canonical(entry)));
 }
 

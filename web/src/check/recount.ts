@@ -15,8 +15,10 @@ export async function recount(
   { rules, choices }: Vote,
   result: Schemas["ResultDocument"],
   piles: Pile[],
+  represented = 0n,
 ): Promise<string> {
-  const { proposalId, spaceId, startsAt, endsAt, scheduledEndsAt, electorateRoot, eligible, system } = result;
+  const { proposalId, spaceId, startsAt, endsAt, scheduledEndsAt, electorateRoot, system } = result;
+  const eligible = { ...result.eligible, represented: represented.toString() };
   const draw = await lotsOf(rules, choices.length);
   const counted = count({ system, rules, choices, eligible, piles }, draw);
   const rulesHash = await hashOf(canonical(rules));

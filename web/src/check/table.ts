@@ -28,6 +28,8 @@ export interface ListedBallot {
 
 export interface BallotTable {
   piles: Pile[];
+  /** How many voters without a ballot the ballots represent; 0 unless the quorum counts them. */
+  represented: bigint;
   /** By the id of the voter. */
   ballots: Map<string, ListedBallot>;
 }
@@ -48,6 +50,8 @@ export function readBallots(text: string): BallotTable {
   ) as [number, number, number, number, number];
   const piles = new Map<string, Pile>();
   const ballots = new Map<string, ListedBallot>();
+  const representedColumn = names.indexOf("represented");
+  let represented = 0n;
   for (const row of rows) {
     const [voterId = "", said = "", weighs = "0"] = [row[voter], row[choice], row[weight]];
     ballots.set(voterId, { voterId, revision: Number(row[revision]), ballotHash: row[hash] ?? "" });
@@ -55,6 +59,7 @@ export function readBallots(text: string): BallotTable {
     const pile = piles.get(name) ?? { choice: JSON.parse(said) as Choice, weight: BigInt(weighs), ballots: 0n };
     pile.ballots++;
     piles.set(name, pile);
+    represented += BigInt(row[representedColumn] ?? 0);
   }
-  return { piles: [...piles.values()], ballots };
+  return { piles: [...piles.values()], represented, ballots };
 }

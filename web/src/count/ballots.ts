@@ -19,7 +19,7 @@ export interface Vote {
   choices: readonly string[];
   /** Complete, as they are frozen with a proposal. */
   rules: Rules;
-  eligible: { weight: string; voters: string };
+  eligible: Result["eligible"];
   piles: readonly Pile[];
 }
 

@@ -56,8 +56,10 @@ export function quorumOf({ rules, eligible }: Vote, measures: Measures): Bar {
     FOR_ABSTAIN: inFavour.plus(abstaining),
     AGAINST: against,
     TURNOUT: Ratio.of(ballots),
+    PRESENT_OR_REPRESENTED: Ratio.of(ballots + BigInt(eligible.represented ?? 0)),
   }[rule.base];
-  return barOf(rule.base, measured, BigInt(rule.base === "TURNOUT" ? eligible.voters : eligible.weight), rule);
+  const countsPeople = rule.base === "TURNOUT" || rule.base === "PRESENT_OR_REPRESENTED";
+  return barOf(rule.base, measured, BigInt(countsPeople ? eligible.voters : eligible.weight), rule);
 }
 
 /** All thresholds of the rules, with every number that is compared. */

@@ -41,11 +41,16 @@ export function count(vote: Vote, draw: Draw = noDraw): Counted {
   const { scores, ...rest } = decide({ ...vote, piles }, cast, draw);
   return {
     system: vote.system,
-    eligible: vote.eligible,
+    eligible: eligibleOf(vote),
     cast: { weight: cast.weight.toString(), ballots: cast.ballots.toString() },
     scores: vote.choices.map((label, i) => scoreOf(i + 1, label, scores[i])),
     ...rest,
   };
+}
+
+/** A result names the represented voters exactly if its quorum counts them. */
+function eligibleOf({ rules, eligible: { represented = "0", ...frozen } }: Vote): Result["eligible"] {
+  return rules.quorum?.base === "PRESENT_OR_REPRESENTED" ? { ...frozen, represented } : frozen;
 }
 
 function scoreOf(choice: number, label: string, score: Ratio | undefined): Result["scores"][number] {

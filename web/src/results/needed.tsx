@@ -40,6 +40,6 @@ function measureOf({ name, base }: Threshold) {
   return name === "veto"
     ? "VETO"
     : name === "quorum"
-      ? (base as "CAST" | "TURNOUT" | "AGAINST" | "FOR_ABSTAIN")
+      ? (base as "CAST" | "TURNOUT" | "PRESENT_OR_REPRESENTED" | "AGAINST" | "FOR_ABSTAIN")
       : "FOR";
 }

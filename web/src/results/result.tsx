@@ -25,6 +25,7 @@ interface Props {
 export function ResultView({ result, rules, decidedBy }: Props) {
   const shown = ofResult(result, rules);
   const { headline, why } = sentenceOf(result, decidedBy, shown);
+  const represented = BigInt(result.eligible.represented ?? 0);
   const isGood = result.outcome === "SUCCEEDED" || result.outcome === "SURVEY_DONE";
   return (
     <div class="result">
@@ -44,6 +45,7 @@ export function ResultView({ result, rules, decidedBy }: Props) {
           votes: shown.cast,
           all: BigInt(result.eligible.weight),
         })}
+        {represented > 0n && ` ${text("represented", { number: represented })}`}
       </p>
       {!result.pairs && <Fold title={text("numbers")}>{() => <Numbers shown={shown} result={result} />}</Fold>}
     </div>

@@ -56,8 +56,10 @@ function whyOf(result: Result, decidedBy: Schemas["DecidedBy"], shown: Shown): s
   };
   const scoreOf = (option: number) => formatScore(shown.scores[option - 1]?.value ?? Ratio.ZERO);
   switch (decidedBy) {
-    case "QUORUM":
-      return text(threshold("quorum")?.base === "TURNOUT" ? "why.TURNOUT" : "why.QUORUM", bar("quorum"));
+    case "QUORUM": {
+      const { base } = result.quorum;
+      return text(`why.${base === "TURNOUT" || base === "PRESENT_OR_REPRESENTED" ? base : "QUORUM"}`, bar("quorum"));
+    }
     case "OBJECTION":
     case "NO_OBJECTION":
       return text(`why.${decidedBy}`, bar("quorum"));

@@ -24,3 +24,11 @@ export const PRESETS: Partial<Record<NonNullable<Rules["preset"]>, Rules>> = {
 function share(base: "CAST" | "FOR_ABSTAIN", numerator: string, denominator = "100"): NonNullable<Rules["quorum"]> {
   return { base, comparison: "GE", numerator, denominator };
 }
+
+/** The rules of a template as the web app founds a space: where members have proxies, their quorum counts them. */
+export function countingRepresented(rules: Rules): Rules {
+  const { quorum, delegation } = rules;
+  return quorum?.base === "TURNOUT" && delegation?.depth !== "0"
+    ? { ...rules, quorum: { ...quorum, base: "PRESENT_OR_REPRESENTED" } }
+    : rules;
+}

@@ -23,6 +23,7 @@ export function votingSentences(chosen: Rules, system?: string): string[] {
   return [
     system && howToVote(system, rules),
     ...(rules.survey ? [text("survey")] : needed(rules, system)),
+    rules.inviteesEligible && text("invitees"),
     changes(rules),
     text(`count.${rules.visibility ?? "PUBLIC_LIVE"}`),
     ...ending(rules.ending),
@@ -47,13 +48,17 @@ function needed(rules: Rules, system: string | undefined) {
     rules.minimumApproval && text("minimum", { much: weight(rules.minimumApproval) }),
     rules.veto && text(`veto.${rules.veto.base}`, { share: share(rules.veto) }),
     rules.defaultOption && text("default-option"),
-    afterTie(rules.ties ?? "DEFEAT", system),
+    afterTie(rules, system),
   ];
 }
 
 /** Objections cannot be tied, and votes with several winners only lose the last one. */
-function afterTie(ties: NonNullable<Rules["ties"]>, system = "basic"): string | null {
+function afterTie({ ties = "DEFEAT", approval: needed }: Rules, system = "basic"): string | null {
   if (system === "optimistic" || system === "stv" || system === "budget") {
+    return null;
+  }
+  // Where another share than a majority is needed, that share decides a tie too.
+  if (system === "basic" && needed !== undefined && !isMajority(needed)) {
     return null;
   }
   return text(ties === "DEFEAT" && system !== "basic" ? "ties.options" : `ties.${ties}`);
@@ -69,7 +74,8 @@ export function quorum(rule: Rules["quorum"]): string {
   if (rule === undefined || rule.amount === "0") {
     return text("quorum.none");
   }
-  return text(`quorum.${rule.base}`, { much: rule.base === "TURNOUT" ? people(rule) : weight(rule) });
+  const countsPeople = rule.base === "TURNOUT" || rule.base === "PRESENT_OR_REPRESENTED";
+  return text(`quorum.${rule.base}`, { much: countsPeople ? people(rule) : weight(rule) });
 }
 
 function approval({ approval: rule }: Rules, system = "basic"): string | null {
@@ -77,10 +83,13 @@ function approval({ approval: rule }: Rules, system = "basic"): string | null {
     // Where options compete, the one ahead wins, and no share is needed.
     return system === "basic" ? text("approval.majority") : null;
   }
-  const isHalf = BigInt(rule.numerator) * 2n === BigInt(rule.denominator);
-  return rule.base === "FOR_AGAINST" && rule.comparison === "GT" && isHalf
+  return rule.base === "FOR_AGAINST" && isMajority(rule)
     ? text("approval.majority")
     : text(`approval.${rule.base}`, { share: share(rule) });
+}
+
+function isMajority({ comparison, numerator, denominator }: NonNullable<Rules["approval"]>): boolean {
+  return comparison === "GT" && BigInt(numerator) * 2n === BigInt(denominator);
 }
 
 function changes({ changeOfVote = "UNTIL_CLOSE", finalMinutes = "0" }: Rules): string {

@@ -194,6 +194,7 @@ it("rules explain themselves while they are changed, and can be put back", async
   await page.getByText("The new rules are saved.").waitFor();
   expect(rules()).toMatchObject({ signOffs: { count: 3 }, defaultRules: { visibility: "HIDDEN_UNTIL_CLOSE" } });
 
+  await page.getByText("Actions, vetoes, and who may change the rules").click();
   await page.getByRole("radio", { name: "Only a vote of all members" }).check();
   await button(page, "Save the rules").click();
   await page.getByText("You cannot take this back here.").waitFor();

@@ -29,7 +29,7 @@ export function CountAgain({ proposal, result, onRead }: Props) {
     const counting = table.piles.filter(({ weight }) => weight > 0n);
     const ballots = counting.reduce((all, pile) => all + pile.ballots, 0n);
     const weight = counting.reduce((all, pile) => all + pile.ballots * pile.weight, 0n);
-    const hash = await recount(vote, result.result, table.piles);
+    const hash = await recount(vote, result.result, table.piles, table.represented);
     setFound({
       table,
       findings: [

@@ -4,25 +4,34 @@ import { useGet, useList } from "../../api/use";
 import { Empty } from "../../parts/list/empty";
 import { List } from "../../parts/list/list";
 import { VoteCard } from "../../parts/list/vote-card";
+import { later } from "../../parts/loading/later";
 import { Show } from "../../parts/loading/loaded";
 import { Skeleton } from "../../parts/loading/skeleton";
 import { Page, Section } from "../../parts/page/page";
 import { words } from "../../words/words";
 
 const text = words<typeof import("../../words/home.en.json")>("home");
+const IneligibleVotes = later(() => import("../../eligibility/ineligible-votes"), ["eligibility"], null);
 
 /** Three lists: what awaits my vote, where I have voted and can still change it, and what was decided. */
 export function Member() {
   const pending = useList("/api/v1/users/me/pending-votes");
   const voted = useGet("/api/v1/users/me/votes", { query: { limit: 20 } });
+  const ineligible = useGet("/api/v1/users/me/ineligible-votes");
+  const leftOut = ineligible.data?.items;
+  const nothing =
+    (leftOut ?? ineligible.problem) ? <NothingPending isAllDone={leftOut?.length === 0} /> : <Skeleton lines={3} />;
   return (
     <Page title={text("title")} lead={text("lead")}>
       <div class="columns">
-        <Section title={text("pending")}>
-          <List of={pending} keyOf={(vote) => vote.proposalId} lines={3} empty={<NothingPending />}>
-            {(vote) => <Pending vote={vote} />}
-          </List>
-        </Section>
+        <div>
+          <Section title={text("pending")}>
+            <List of={pending} keyOf={(vote) => vote.proposalId} lines={3} empty={nothing}>
+              {(vote) => <Pending vote={vote} />}
+            </List>
+          </Section>
+          {leftOut?.[0] && <IneligibleVotes votes={leftOut} />}
+        </div>
         <div>
           <Show of={voted} waiting={<Waiting />}>
             {({ items }) => <Voted votes={items} />}
@@ -48,11 +57,14 @@ function Pending({ vote }: { vote: Schemas["PendingVote"] }) {
 }
 
 /** People without a space can not have votes: they need one first. */
-function NothingPending() {
+function NothingPending({ isAllDone }: { isAllDone: boolean }) {
   const spaces = useGet("/api/v1/users/me/spaces", { query: { limit: 1 } });
   const isNew = spaces.data?.items.length === 0;
   return (
-    <Empty icon={isNew ? "people" : "check"} title={text(isNew ? "no-space" : "all-done")}>
+    <Empty
+      icon={isNew ? "people" : isAllDone ? "check" : "vote"}
+      title={text(isNew ? "no-space" : isAllDone ? "all-done" : "none-pending")}
+    >
       <p class="quiet">{text(isNew ? "no-space.hint" : "all-done.hint")}</p>
       <p class="row">
         <a class={isNew ? "button primary" : "button"} href="/spaces">

@@ -21,12 +21,13 @@ export function effectiveRules(own: Schemas["Rules"], { defaultRules }: Schemas[
 
 /** What stays of a draft's own rules under another system: those that all systems know. */
 export function rulesUnder(system: System, own: Schemas["Rules"], settings: Schemas["SpaceSettings"]): Rules {
-  const { changeOfVote, delegation, finalMinutes, quorum, survey, visibility } = own ?? {};
-  const isGeneral = quorum?.base === "CAST" || quorum?.base === "TURNOUT";
+  const { changeOfVote, delegation, finalMinutes, inviteesEligible, quorum, survey, visibility } = own ?? {};
+  const isGeneral = ["CAST", "TURNOUT", "PRESENT_OR_REPRESENTED"].includes(quorum?.base ?? "");
   const kept = {
     changeOfVote,
     delegation,
     finalMinutes,
+    inviteesEligible,
     survey,
     visibility,
     quorum: isGeneral && system !== "optimistic" ? quorum : undefined,

@@ -33,6 +33,15 @@ describe("how votes are decided", () => {
     ]);
   });
 
+  it("states no rule for ties where three quarters are needed", () => {
+    const approval = { base: "FOR_AGAINST", comparison: "GE", numerator: "3", denominator: "4" } as const;
+    const majority = { ...approval, comparison: "GT", numerator: "2" } as const;
+
+    expect(votingSentences({ approval, ties: "RUNOFF" }, "basic").join()).not.toContain("tie");
+    expect(votingSentences({ approval }, "basic").join()).not.toContain("same number");
+    expect(votingSentences({ approval: majority }, "basic").join()).toContain("same number");
+  });
+
   it("writes shares exactly: as a fraction where percent would be rounded", () => {
     const approval = { base: "FOR_AGAINST", comparison: "GE", numerator: "2", denominator: "3" } as const;
     const quorum = { base: "TURNOUT", comparison: "GE", numerator: "20", denominator: "100" } as const;

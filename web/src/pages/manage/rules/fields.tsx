@@ -4,8 +4,8 @@ import { Section } from "../../../parts/page/page";
 import { ROLES, type Role, roles } from "../../../rules/roles";
 import type { spaceRules } from "../../../rules/space";
 import { words } from "../../../words/words";
-import { Count, Duration, Least, Meaning } from "./inputs";
-import { choiceOf, depthOf, quorumOf, type Settings } from "./values";
+import { Count, Duration, Least, Meaning, MoreRules } from "./inputs";
+import { choiceOf, depthOf, quorumOf, type Settings, SHARES } from "./values";
 
 const text = words<typeof import("../../../words/manage-rules.en.json")>("manage-rules");
 
@@ -32,12 +32,18 @@ const optionsOf = (field: keyof typeof VALUES, now: string) =>
 /** How long a vote lasts, and when it counts. */
 export function VoteFields({ settings, chosen, rules }: Props) {
   const quorum = quorumOf(settings);
-  const hasPercent = ["TURNOUT", "CAST"].includes(quorumOf(chosen).kind);
-  const kinds = (["TURNOUT", "CAST", "NONE", "OTHER"] as const).filter(
-    (kind) => kind !== "OTHER" || quorum.kind === kind,
-  );
+  const hasPercent = SHARES.some((kind) => kind === quorumOf(chosen).kind);
+  const kinds = ([...SHARES, "NONE", "OTHER"] as const).filter((kind) => kind !== "OTHER" || quorum.kind === kind);
   const depth = depthOf(settings);
   const isOften = depth !== "0" && depth !== "1";
+  const choice = (field: keyof typeof VALUES) => (
+    <Choices
+      name={`settings.defaultRules.${field}`}
+      label={text(field)}
+      value={[choiceOf(settings, field)]}
+      options={optionsOf(field, choiceOf(settings, field))}
+    />
+  );
   return (
     <Section title={text("group.vote")}>
       <Duration
@@ -46,28 +52,21 @@ export function VoteFields({ settings, chosen, rules }: Props) {
         seconds={settings.voting?.durationSeconds ?? null}
         free={text("duration.free")}
       />
-      <Select name="settings.voting.timeZone" label={text("timeZone")}>
-        <TimeZones chosen={settings.voting?.timeZone ?? null} />
-      </Select>
       <Choices
         name="settings.defaultRules.quorum"
         label={text("quorum")}
         hint={text("quorum.hint")}
         value={[quorum.kind]}
-        options={kinds.map((kind) => ({ value: kind, label: text(`quorum.${kind}`) }))}
+        options={kinds.map((kind) => ({
+          value: kind,
+          label: text(`quorum.${kind}`),
+          ...(kind === "TURNOUT" && { hint: text("quorum.TURNOUT.hint") }),
+        }))}
       />
       <div hidden={!hasPercent}>
         <Count name="settings.defaultRules.quorum.numerator" label={text("percent")} value={quorum.percent} max={100} />
       </div>
-      {(["changeOfVote", "visibility", "ties"] as const).map((field) => (
-        <Choices
-          key={field}
-          name={`settings.defaultRules.${field}`}
-          label={text(field)}
-          value={[choiceOf(settings, field)]}
-          options={optionsOf(field, choiceOf(settings, field))}
-        />
-      ))}
+      {choice("visibility")}
       <Choices
         name="settings.defaultRules.delegation.depth"
         label={text("delegation")}
@@ -78,6 +77,13 @@ export function VoteFields({ settings, chosen, rules }: Props) {
           { value: isOften ? depth : "8", label: text("delegation.8") },
         ]}
       />
+      <MoreRules title={text("more.vote")}>
+        <Select name="settings.voting.timeZone" label={text("timeZone")}>
+          <TimeZones chosen={settings.voting?.timeZone ?? null} />
+        </Select>
+        {choice("changeOfVote")}
+        {choice("ties")}
+      </MoreRules>
       <Meaning of={rules.voting} />
     </Section>
   );
@@ -88,30 +94,32 @@ export function ProposalFields({ settings: { proposing, signOffs }, rules }: Pro
   return (
     <Section title={text("group.proposals")}>
       <Least name="settings.proposing.role" label={text("role")} value={proposing.role} />
-      <Field
-        name="settings.proposing.threshold"
-        label={text("threshold")}
-        defaultValue={proposing.threshold}
-        inputMode="numeric"
-        pattern="0|[1-9][0-9]{0,37}"
-        title={text("whole-number")}
-        dir="ltr"
-        required
-      />
-      <Count
-        name="settings.proposing.openPerAuthor"
-        label={text("openPerAuthor")}
-        value={proposing.openPerAuthor}
-        isFree
-      />
-      <Count
-        name="settings.proposing.perAuthorPerDay"
-        label={text("perAuthorPerDay")}
-        value={proposing.perAuthorPerDay}
-        isFree
-      />
-      <Count name="settings.signOffs.count" label={text("signOffs")} value={signOffs.count} min={0} max={100} />
-      <Least name="settings.signOffs.role" label={text("signOffs.role")} value={signOffs.role} />
+      <MoreRules title={text("more.proposals")}>
+        <Field
+          name="settings.proposing.threshold"
+          label={text("threshold")}
+          defaultValue={proposing.threshold}
+          inputMode="numeric"
+          pattern="0|[1-9][0-9]{0,37}"
+          title={text("whole-number")}
+          dir="ltr"
+          required
+        />
+        <Count
+          name="settings.proposing.openPerAuthor"
+          label={text("openPerAuthor")}
+          value={proposing.openPerAuthor}
+          isFree
+        />
+        <Count
+          name="settings.proposing.perAuthorPerDay"
+          label={text("perAuthorPerDay")}
+          value={proposing.perAuthorPerDay}
+          isFree
+        />
+        <Count name="settings.signOffs.count" label={text("signOffs")} value={signOffs.count} min={0} max={100} />
+        <Least name="settings.signOffs.role" label={text("signOffs.role")} value={signOffs.role} />
+      </MoreRules>
       <Meaning of={rules.proposing} />
     </Section>
   );
@@ -121,39 +129,41 @@ export function ProposalFields({ settings: { proposing, signOffs }, rules }: Pro
 export function ActionFields({ settings: { proposing, timelock, onlyByProposal }, rules }: Props) {
   return (
     <Section title={text("group.actions")}>
-      <p class="quiet">{text("group.actions.hint")}</p>
-      <Least
-        name="settings.proposing.actionsRole"
-        label={text("actionsRole")}
-        value={(proposing.actionsRole ?? "OWNER") as Role}
-      />
-      <Duration
-        name="settings.timelock.challengeSeconds"
-        label={text("challenge")}
-        seconds={timelock.challengeSeconds}
-        isFromZero
-      />
-      <Duration
-        name="settings.timelock.minDelaySeconds"
-        label={text("delay")}
-        seconds={timelock.minDelaySeconds}
-        isFromZero
-      />
-      <Duration name="settings.timelock.graceSeconds" label={text("grace")} seconds={timelock.graceSeconds} />
-      <Choices
-        name="settings.timelock.vetoRoles"
-        label={text("vetoRoles")}
-        several
-        value={timelock.vetoRoles}
-        options={ROLES.map((role) => ({ value: role, label: roles(role) }))}
-      />
-      <Choices
-        name="settings.onlyByProposal"
-        label={text("onlyByProposal")}
-        value={[String(onlyByProposal)]}
-        options={(["false", "true"] as const).map((value) => ({ value, label: text(`onlyByProposal.${value}`) }))}
-      />
-      <Meaning of={[...rules["carrying-out"], ...rules.changing]} />
+      <MoreRules title={text("more.actions")}>
+        <p class="quiet">{text("group.actions.hint")}</p>
+        <Least
+          name="settings.proposing.actionsRole"
+          label={text("actionsRole")}
+          value={(proposing.actionsRole ?? "OWNER") as Role}
+        />
+        <Duration
+          name="settings.timelock.challengeSeconds"
+          label={text("challenge")}
+          seconds={timelock.challengeSeconds}
+          isFromZero
+        />
+        <Duration
+          name="settings.timelock.minDelaySeconds"
+          label={text("delay")}
+          seconds={timelock.minDelaySeconds}
+          isFromZero
+        />
+        <Duration name="settings.timelock.graceSeconds" label={text("grace")} seconds={timelock.graceSeconds} />
+        <Choices
+          name="settings.timelock.vetoRoles"
+          label={text("vetoRoles")}
+          several
+          value={timelock.vetoRoles}
+          options={ROLES.map((role) => ({ value: role, label: roles(role) }))}
+        />
+        <Choices
+          name="settings.onlyByProposal"
+          label={text("onlyByProposal")}
+          value={[String(onlyByProposal)]}
+          options={(["false", "true"] as const).map((value) => ({ value, label: text(`onlyByProposal.${value}`) }))}
+        />
+        <Meaning of={[...rules["carrying-out"], ...rules.changing]} />
+      </MoreRules>
     </Section>
   );
 }

@@ -21,7 +21,7 @@ export function RulesForm({ space, settings, onSave }: Props) {
   const follow = ({ target }: Event) => {
     const form = target instanceof Element ? target.closest("form") : null;
     if (form) {
-      setChosen(toSettings(new FormData(form), settings));
+      setChosen(toSettings(readableValues(form), settings));
     }
   };
   const save = async (_: unknown, all: FormData) => {
@@ -42,4 +42,15 @@ export function RulesForm({ space, settings, onSave }: Props) {
       </div>
     </Form>
   );
+}
+
+/** The values of the form, with the stored number in place of one that is not whole: sentences cannot show that. */
+function readableValues(form: HTMLFormElement): FormData {
+  const values = new FormData(form);
+  for (const input of form.querySelectorAll<HTMLInputElement>("input[type=number], input[inputmode=numeric]")) {
+    if (!/^\d*$/.test(input.value)) {
+      values.set(input.name, input.defaultValue);
+    }
+  }
+  return values;
 }

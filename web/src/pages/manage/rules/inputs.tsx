@@ -1,4 +1,6 @@
-import { Field, Select } from "../../../parts/form/field";
+import type { ComponentChildren } from "preact";
+import { useContext, useEffect, useRef } from "preact/hooks";
+import { Field, FieldErrors, Select } from "../../../parts/form/field";
 import { ROLES, type Role, roles } from "../../../rules/roles";
 import { formatDuration } from "../../../words/durations";
 import { words } from "../../../words/words";
@@ -19,6 +21,23 @@ export function Meaning({ of }: { of: readonly string[] }) {
         ))}
       </ul>
     </div>
+  );
+}
+
+/** Rules that few spaces change. Unlike `Fold`, it keeps its fields in the form, and opens if one of them is wrong. */
+export function MoreRules({ title, children }: { title: string; children: ComponentChildren }) {
+  const details = useRef<HTMLDetailsElement>(null);
+  const errors = useContext(FieldErrors);
+  useEffect(() => {
+    if (errors.size > 0 && details.current?.querySelector(".error")) {
+      details.current.open = true;
+    }
+  }, [errors]);
+  return (
+    <details ref={details}>
+      <summary>{title}</summary>
+      <div class="stack">{children}</div>
+    </details>
   );
 }
 

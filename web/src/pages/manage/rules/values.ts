@@ -16,9 +16,12 @@ interface Quorum {
   denominator?: string;
 }
 
+/** The quorums that the form offers as a share in percent. */
+export const SHARES = ["PRESENT_OR_REPRESENTED", "TURNOUT", "CAST"] as const;
+
 /** What the form shows for a quorum: a share in percent, none, or one that it leaves as it is. */
 export interface QuorumChoice {
-  kind: "TURNOUT" | "CAST" | "NONE" | "OTHER";
+  kind: (typeof SHARES)[number] | "NONE" | "OTHER";
   percent: string;
 }
 
@@ -42,8 +45,9 @@ export function quorumOf(settings: Settings): QuorumChoice {
   }
   const { base, comparison, numerator, denominator } = quorum;
   const percent = numerator && denominator ? (Number(numerator) * 100) / Number(denominator) : Number.NaN;
-  return (base === "TURNOUT" || base === "CAST") && comparison === "GE" && Number.isInteger(percent)
-    ? { kind: base, percent: String(percent) }
+  const kind = SHARES.find((one) => one === base);
+  return kind && comparison === "GE" && Number.isInteger(percent)
+    ? { kind, percent: String(percent) }
     : { kind: "OTHER", percent: "20" };
 }
 

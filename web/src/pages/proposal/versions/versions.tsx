@@ -10,6 +10,7 @@ import { choiceName } from "../../../words/choices";
 import { formatTime } from "../../../words/dates";
 import { words } from "../../../words/words";
 import { actionInWords } from "../actions/action-text";
+import { Room } from "../room";
 import { Changes } from "./changes";
 
 const text = words<typeof import("../../../words/versions.en.json")>("versions");
@@ -23,14 +24,22 @@ interface Props {
   zone: Zone;
 }
 
-/** How the text came about, for its author. Others only ever see the wording that was published. */
+/**
+ * How the text came about, for its author. Others only ever see the wording that was published. Each step of writing
+ * saves a version, so it is shown only if the title or the text has changed.
+ */
 export default function Versions({ proposal, zone }: Props) {
   const [isOpen, setOpen] = useState(false);
+  const versions = useVersions(proposal.id);
+  const texts = new Set(versions.data?.map(({ content }) => `${content.title}\n${content.body}`)).size;
+  if (texts < 2 && !versions.hasMore) {
+    return (versions.data ?? versions.problem) === null ? <Room /> : null;
+  }
   return (
     <Section title={text("title")}>
-      <p class="quiet version-lead">{text("lead", { count: proposal.revision })}</p>
+      <p class="quiet version-lead">{text("lead", { count: versions.hasMore ? proposal.revision : texts })}</p>
       {isOpen ? (
-        <AllVersions id={proposal.id} zone={zone} />
+        <AllVersions versions={versions} zone={zone} />
       ) : (
         <p class="more">
           <button type="button" class="button" onClick={() => setOpen(true)}>
@@ -42,8 +51,11 @@ export default function Versions({ proposal, zone }: Props) {
   );
 }
 
-function AllVersions({ id, zone }: { id: string; zone: Zone }) {
-  const versions = useList("/api/v1/proposals/{id}/versions", { path: { id } });
+function useVersions(id: string) {
+  return useList("/api/v1/proposals/{id}/versions", { path: { id } });
+}
+
+function AllVersions({ versions, zone }: { versions: ReturnType<typeof useVersions>; zone: Zone }) {
   const all = versions.data ?? [];
   return (
     <List of={versions} keyOf={({ revision }) => String(revision)} empty={null}>

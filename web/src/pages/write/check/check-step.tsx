@@ -17,12 +17,14 @@ import type { StepProps } from "../../draft";
 import { ActionText } from "../../proposal/actions/action-text";
 import { close, type OpenDraft } from "../draft/open-draft";
 import { forget, type StepName, unfinished } from "../draft/use-step";
-import { effectiveRules, hasOptions } from "../rules";
+import { effectiveRules, hasOptions, type Rules } from "../rules";
 import { addressOf } from "../step-list";
 import { chooseLength, endIfPublished } from "../time/times";
 import { toInstant } from "../time/zone";
 import { adviceFor } from "./advice";
 import { explainRefusal, obstacle } from "./obstacles";
+import { useElectorate } from "./use-electorate";
+import { WhoCanVote } from "./who-can-vote";
 
 const text = words<typeof import("../../../words/write.en.json")>("write");
 
@@ -31,9 +33,13 @@ export default function CheckStep({ open, settings, member }: StepProps) {
   const draft = useStore(open.proposal);
   const keyOf = useKey();
   const isSettled = useSettled(open);
+  const electorate = useElectorate(open, settings);
+  const isCounted = (electorate.size.data ?? electorate.size.problem) !== null;
+  const rules = { ...effectiveRules(draft.rules, settings), inviteesEligible: electorate.countsInvitees };
   const missing = isSettled ? unfinished(open.id) : [];
   const reason = member ? obstacle(member, settings, []) : text("not.any-more");
   const publish = async () => {
+    await electorate.save();
     await renewEnd(open);
     const published = await open.publish(keyOf(open.proposal.value.version));
     leave(open.id);
@@ -43,7 +49,8 @@ export default function CheckStep({ open, settings, member }: StepProps) {
   };
   return (
     <div class="stack">
-      <Summary draft={draft} settings={settings} />
+      <Summary draft={draft} settings={settings} rules={rules} />
+      {member && <WhoCanVote electorate={electorate} visibility={member.space.visibility} rules={rules} />}
       {adviceFor(draft).map((advice) => (
         <Notice key={advice}>{text(advice)}</Notice>
       ))}
@@ -58,7 +65,7 @@ export default function CheckStep({ open, settings, member }: StepProps) {
       ) : (
         <>
           <p>{text(draft.startsAt || settings.signOffs.count > 0 ? "final" : "final.at-once")}</p>
-          {isSettled && missing.length === 0 && (
+          {isSettled && isCounted && missing.length === 0 && (
             <Press kind="primary" onPress={publish} explainBy={explainRefusal}>
               {text("publish")}
             </Press>
@@ -102,8 +109,14 @@ function leave(id: string): void {
   close();
 }
 
-function Summary({ draft, settings }: { draft: Schemas["Proposal"]; settings: Schemas["SpaceSettings"] }) {
-  const { id, title, body, system, choices, actions, rules } = draft;
+interface SummaryProps {
+  draft: Schemas["Proposal"];
+  settings: Schemas["SpaceSettings"];
+  rules: Rules;
+}
+
+function Summary({ draft, settings, rules }: SummaryProps) {
+  const { id, title, body, system, choices, actions } = draft;
   const zone = settings.voting?.timeZone ?? ownZone();
   const end = endIfPublished(draft);
   return (
@@ -121,7 +134,7 @@ function Summary({ draft, settings }: { draft: Schemas["Proposal"]; settings: Sc
             ))}
           </ul>
         )}
-        <VoteRules system={system} rules={effectiveRules(rules, settings)} />
+        <VoteRules system={system} rules={rules} />
       </Part>
       <Part id={id} step="time" title={text("summary.time")}>
         <p>

@@ -87,8 +87,8 @@ function RuleSelect({ name, own, usual, options, onChange }: SelectProps) {
 }
 
 /** In the order of the names that the API sends back, so that a value is recognised. */
-const quorum = (percent: number) => ({
-  base: "CAST",
+const quorum = (base: string, percent: number) => ({
+  base,
   comparison: "GE",
   denominator: "100",
   numerator: String(percent),
@@ -101,10 +101,12 @@ const approval = (numerator: string, denominator: string) => ({
 });
 
 function fieldsOf(system: string): [Name, Options][] {
-  const shares: Options = [10, 20, 25, 33, 50].map((percent) => [
-    quorum(percent),
-    text("quorum.share", { share: formatShare(String(percent), "100") }),
-  ]);
+  const sharesOf = (base: string, label: "quorum.members" | "quorum.share"): Options =>
+    [10, 20, 25, 33, 50].map((percent) => [
+      quorum(base, percent),
+      text(label, { share: formatShare(String(percent), "100") }),
+    ]);
+  const shares = [...sharesOf("PRESENT_OR_REPRESENTED", "quorum.members"), ...sharesOf("CAST", "quorum.share")];
   const majorities: Options = [
     [approval("2", "3"), text("approval.two-thirds")],
     [approval("3", "4"), text("approval.three-quarters")],

@@ -1,0 +1,153 @@
+import type { Page } from "playwright-core";
+import { describe, expect, it } from "vitest";
+import { invitation, memberOf } from "../mock/community.mjs";
+import { idOf } from "../mock/data.mjs";
+import { Refusal } from "../mock/server.mjs";
+import { expectAccessible, journey } from "./journey";
+
+const { open, mock } = journey();
+
+const PHONE = { viewport: { width: 360, height: 740 } };
+const HARBOUR = idOf("harbour");
+const TITLE = "Plant forty trees along the windward road";
+const INVITEES = "Let invited people vote too";
+const RULE = "People who were invited personally before the vote opens count as voters.";
+
+const member = (handle: string) => memberOf(mock().data, HARBOUR, idOf(handle));
+const publishedRules = () => Reflect.get(mock().data.proposals.at(-1) ?? {}, "rules");
+const refusal = (status: number, code: string) => ({
+  status,
+  contentType: "application/problem+json",
+  body: JSON.stringify(new Refusal(status, code).answer),
+});
+
+/** Ada is alone in her space, has invited some people, and is at the last step of writing. */
+async function toLastStep(invited: number): Promise<Page> {
+  const { data } = mock();
+  data.members.set(HARBOUR, [member("ada")]);
+  data.invitations = Array.from({ length: invited }, (_, i) =>
+    invitation(`${i}`, data.at, { kind: "ADDRESS", email: `${i}@example.org` }),
+  );
+  const page = await open("/write?space=harbour", { as: "ada", ...PHONE });
+  await page.getByLabel("Title").fill(TITLE);
+  await page
+    .getByLabel("Text", { exact: true })
+    .fill("The road to the lighthouse has no shade, so we plant forty pines.");
+  await page.getByRole("button", { name: /^Next/ }).click();
+  await page.getByRole("link", { name: "Publish" }).click();
+  return page;
+}
+
+async function publish(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Publish" }).click();
+  await page.waitForURL(/\/p\//);
+}
+
+describe("before publishing", () => {
+  it("says who can vote and who sees it, and counts invitees", async () => {
+    const page = await toLastStep(5);
+
+    await page.getByText("1 of 6. 5 invitations are still open.").waitFor();
+    await page.getByText("everyone on the internet can see each voter's name and choice.").waitFor();
+    expect(await page.getByLabel(INVITEES).isChecked()).toBe(true);
+    await page.getByText(RULE).waitFor();
+    await expectAccessible(page);
+    await publish(page);
+
+    expect(publishedRules()).toMatchObject({ inviteesEligible: true });
+    // The rule was saved as a second version, but the text is the first one.
+    await page.goto(`${page.url()}#vote`);
+    await Promise.all([page.waitForResponse(/\/versions(\?|$)/), page.reload()]);
+    await expect.poll(() => page.locator(".proposal .waiting").count(), { timeout: 10_000 }).toBe(0);
+    expect(await page.getByText("Earlier versions").count()).toBe(0);
+  });
+
+  it("keeps the choice to leave invitees out", async () => {
+    const page = await toLastStep(1);
+    const saved = page.waitForResponse((response) => response.request().method() === "PATCH");
+    await page.getByLabel(INVITEES).uncheck();
+    await saved;
+
+    await page.reload();
+
+    await page.getByText("1 of 2. 1 invitation is still open.").waitFor();
+    expect(await page.getByLabel(INVITEES).isChecked()).toBe(false);
+    await publish(page);
+    expect(publishedRules().inviteesEligible).toBe(false);
+  });
+
+  it("adds no rule where no invitation is open", async () => {
+    const page = await toLastStep(0);
+
+    await page.getByText("1 of 1.").waitFor();
+    await publish(page);
+
+    expect(publishedRules()).not.toHaveProperty("inviteesEligible");
+  });
+});
+
+describe("a member without a vote", () => {
+  it("is told why on the start page, and not that all is done", async () => {
+    member("mei").weight = "0";
+    const page = await open("/", {
+      as: "mei",
+      ...PHONE,
+      before: (one) =>
+        one.route("**/pending-votes*", (route) => route.fulfill({ json: { items: [], nextCursor: null } })),
+    });
+
+    await page.getByText("No vote is waiting for you").waitFor();
+    await page.getByText("Your weight was 0 when the vote opened.").first().waitFor();
+    expect(await page.getByText("You have voted on everything").count()).toBe(0);
+    await expectAccessible(page);
+  });
+
+  it.each([
+    [0, "You joined after the vote opened"],
+    [-100_000, "Your weight was 0 when the vote opened."],
+  ])("is told why on the proposal (joined %i hours from now)", async (hours, reason) => {
+    const { data } = mock();
+    member("mei").joinedAt = data.at(hours);
+    const running = data.proposals.find(({ spaceId, state }) => spaceId === HARBOUR && state === "ACTIVE");
+    const page = await open(`/p/${running?.id}#vote`, {
+      as: "mei",
+      before: (one) => one.route("**/electorate/*", (route) => route.fulfill(refusal(404, "not-found"))),
+    });
+
+    await page.getByText(reason).waitFor();
+  });
+});
+
+it("the rules form offers a quorum with proxies, and folds what few need", async () => {
+  const page = await open("/s/harbour/settings/rules", { as: "ada", ...PHONE });
+  await page.getByRole("radio", { name: "A share of all members, present or represented" }).check();
+  await page.getByText("A vote counts only if at least 25% of the members take part or are represented.").waitFor();
+  expect((await page.locator(".rules-form").boundingBox())?.height).toBeLessThan(2400);
+
+  const threshold = page.getByLabel("How much must the author's own vote weigh?");
+  await page.getByText("Limits and signatures").click();
+  await threshold.fill("many");
+  await page.getByText("Limits and signatures").click();
+  await page.getByRole("button", { name: "Save the rules" }).click();
+  await threshold.fill("0");
+  await page.getByRole("button", { name: "Save the rules" }).click();
+
+  await page.getByText("The new rules are saved.").waitFor();
+  expect(mock().data.settings.get(HARBOUR).at(-1)).toMatchObject({
+    defaultRules: { quorum: { base: "PRESENT_OR_REPRESENTED", numerator: "25" } },
+    timelock: { vetoRoles: ["GUARDIAN"] },
+  });
+});
+
+it("a space that is founded here counts represented members", async () => {
+  const page = await open("/spaces/new", { as: "ada" });
+  await page.getByRole("radio", { name: /^Cooperative/ }).check();
+  await page.getByText("at least 25% of the members take part or are represented.").waitFor();
+  await page.locator("[name=name]").fill("Mill House");
+  const founded = page.waitForResponse((response) => response.url().endsWith("/spaces") && response.status() === 201);
+
+  await page.locator("main button[type=submit]").click();
+
+  const { id } = await (await founded).json();
+  expect(mock().data.settings.get(id).at(-1).defaultRules.quorum.base).toBe("PRESENT_OR_REPRESENTED");
+});
