@@ -1340,6 +1340,7 @@ components:
           - FOR
           - AGAINST
           - TURNOUT
+          - PRESENT_OR_REPRESENTED
         comparison:
           type: string
           enum:
@@ -1461,6 +1462,10 @@ components:
         survey:
           type: boolean
           description: "Whether the vote is a survey, which decides nothing."
+        inviteesEligible:
+          type: boolean
+          description: Whether people with an open personal invitation at the start
+            count as eligible. They can vote once they accept.
         edition:
           type: string
           enum:

@@ -372,6 +372,11 @@ components:
           - Europe/Zurich
           description: The time zone of the votes. Only used with a template; by default
             it is that of my profile.
+        countRepresented:
+          type: boolean
+          description: true lets the template's quorum of members count those who
+            are present or represented, if the template has delegation. By default
+            false.
     CreateTokenRequest:
       type: object
       required:
@@ -3046,6 +3051,38 @@ components:
           examples:
           - ada@example.org
           maxLength: 254
+    ElectorateSize:
+      type: object
+      required:
+      - members
+      - voters
+      - invitees
+      - inviteesWithWeight
+      properties:
+        members:
+          type: integer
+          format: int64
+          examples:
+          - 2
+        voters:
+          type: integer
+          format: int64
+          examples:
+          - 1
+          description: Members whose own weight is above 0
+        invitees:
+          type: integer
+          format: int64
+          examples:
+          - 5
+          description: People with an open invitation to their account or address
+        inviteesWithWeight:
+          type: integer
+          format: int64
+          examples:
+          - 5
+          description: 'Those of them whom the rule inviteesEligible counts: they
+            would get a weight above 0'
   securitySchemes:
     accessToken:
       description: The access token of a sign-in
@@ -13904,6 +13941,93 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/spaces/{idOrSlug}/electorate:
+    get:
+      summary: How many people could vote if a vote began now
+      description: 'For members. It has numbers only: no names and no addresses.'
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ElectorateSize'
+        '401':
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '403':
+          description: 'forbidden: only members may'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '404':
+          description: 'not-found: no space that I may see'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        '400':
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - accessToken: []
 info:
   title: 'REChain DAO: users and spaces'
   version: '1'

@@ -183,6 +183,10 @@ components:
               $ref: "#/components/schemas/WholeNumber"
             voters:
               $ref: "#/components/schemas/WholeNumber"
+            represented:
+              $ref: "#/components/schemas/WholeNumber"
+              description: Voters without a ballot whose weight a delegate has cast.
+                Only if the quorum counts them.
         cast:
           type: object
           required:
@@ -408,8 +412,10 @@ components:
       - FOR_AGAINST
       - ELIGIBLE
       - TURNOUT
+      - PRESENT_OR_REPRESENTED
       description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
-        \ for or against, all that is eligible; or the number of voters (TURNOUT)"
+        \ for or against, all that is eligible; or the number of voters (TURNOUT),\
+        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED)"
     Comparison:
       type: string
       enum:
@@ -492,6 +498,8 @@ components:
         eligibleVoters:
           $ref: "#/components/schemas/WholeNumber"
         eligibleWeight:
+          $ref: "#/components/schemas/WholeNumber"
+        represented:
           $ref: "#/components/schemas/WholeNumber"
     ScoreStep:
       type: object
@@ -910,14 +918,16 @@ components:
           - integer
           - "null"
           format: int64
-          description: "The number of voters, including delegates without own weight"
+          description: "The number of voters, including delegates without own weight,\
+            \ and invitees if the rules count them"
         totalWeight:
           description: The sum of all own weights
           anyOf:
           - $ref: "#/components/schemas/WholeNumber"
           - type: "null"
         merkleRoot:
-          description: "RFC 6962 root over the voters' leafHash, sorted by user id"
+          description: "RFC 6962 root over the voters' leafHash, sorted by user id;\
+            \ those of invitees follow, sorted by inviteeId"
           anyOf:
           - $ref: "#/components/schemas/Sha256"
           - type: "null"
@@ -977,6 +987,45 @@ components:
           type: integer
           format: int32
           description: "The part that was delegated, in hundredths of a percent"
+    IneligibleReason:
+      type: string
+      enum:
+      - JOINED_LATER
+      - NO_WEIGHT
+      - NO_WEIGHT_LEFT
+      description: "You joined after the vote began; your weight was 0 then; or you\
+        \ had only delegated weight, and its owners have voted in person"
+    IneligibleVote:
+      type: object
+      required:
+      - proposalId
+      - spaceId
+      - title
+      - endsAt
+      - reason
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        title:
+          type:
+          - string
+          - "null"
+          description: The title of the proposal; null if it is not known
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        reason:
+          $ref: "#/components/schemas/IneligibleReason"
+    IneligibleVoteList:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/IneligibleVote"
     Instant:
       type: string
       format: date-time
@@ -1371,6 +1420,11 @@ components:
           $ref: "#/components/schemas/UUID"
         userId:
           $ref: "#/components/schemas/UUID"
+        inviteeId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "Only for a voter who was an invitee at the start: the id that\
+            \ leafHash has in place of userId"
         ownWeight:
           $ref: "#/components/schemas/WholeNumber"
         receivedWeight:
@@ -3751,6 +3805,88 @@ paths:
                     status: 403
                     detail: Explains what is wrong with this request.
                     code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/ineligible-votes:
+    get:
+      summary: "The open votes in my spaces on which I cannot vote, and why"
+      description: "At most 20, the one that ends first at the top."
+      operationId: ineligibleVotes
+      tags:
+      - votes
+      responses:
+        "200":
+          description: The votes
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IneligibleVoteList"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: repeat the request after Retry-After"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
         default:
           description: Any other error

@@ -10,7 +10,8 @@ const built = buildSync({
       export { hashOf } from "./check/hash";
       export { count } from "./count/count";
       export { decidedBy } from "./count/decided-by";
-      export { completeRules } from "./count/defaults";`,
+      export { completeRules } from "./count/defaults";
+      export { countingRepresented } from "./rules/presets";`,
     resolveDir: fileURLToPath(new URL("../../src", import.meta.url)),
   },
   bundle: true,
@@ -19,6 +20,5 @@ const built = buildSync({
 });
 const code = Buffer.from(built.outputFiles[0].contents).toString("base64");
 
-export const { canonical, leafOf, sourcesOf, count, decidedBy, completeRules, hashOf } = await import(
-  /* @vite-ignore */ `data:text/javascript;base64,${code}`
-);
+export const { canonical, leafOf, sourcesOf, count, decidedBy, completeRules, hashOf, countingRepresented } =
+  await import(/* @vite-ignore */ `data:text/javascript;base64,${code}`);

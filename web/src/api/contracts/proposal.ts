@@ -1088,7 +1088,7 @@ export interface components {
         QuorumRule: {
             amount?: string;
             /** @enum {string} */
-            base: "CAST" | "FOR_ABSTAIN" | "FOR" | "AGAINST" | "TURNOUT";
+            base: "CAST" | "FOR_ABSTAIN" | "FOR" | "AGAINST" | "TURNOUT" | "PRESENT_OR_REPRESENTED";
             /** @enum {string} */
             comparison: "GT" | "GE";
             denominator?: string;
@@ -1117,6 +1117,8 @@ export interface components {
             ending?: components["schemas"]["EndingRule"];
             /** @description UNTIL_LAST: the number of minutes before the end in which ballots can no longer be changed. */
             finalMinutes?: string;
+            /** @description Whether people with an open personal invitation at the start count as eligible. They can vote once they accept. */
+            inviteesEligible?: boolean;
             method?: components["schemas"]["Method"];
             minimumApproval?: components["schemas"]["SupportRule"];
             /**

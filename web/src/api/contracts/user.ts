@@ -2322,6 +2322,47 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/spaces/{idOrSlug}/electorate": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How many people could vote if a vote began now
+         * @description For members. It has numbers only: no names and no addresses.
+         */
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    idOrSlug: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                /** @description OK */
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ElectorateSize"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/spaces/{idOrSlug}/invitation-lists": {
         parameters: {
             query?: never;
@@ -4070,6 +4111,8 @@ export interface components {
         CreateSpaceRequest: {
             /** @example We decide what to weave next. */
             about?: string;
+            /** @description true lets the template's quorum of members count those who are present or represented, if the template has delegation. By default false. */
+            countRepresented?: boolean;
             /**
              * @description Who may join. By default the template decides, or everyone may.
              * @example REQUEST
@@ -4203,6 +4246,31 @@ export interface components {
              */
             basisPoints: number;
             delegateId: components["schemas"]["UUID"];
+        };
+        ElectorateSize: {
+            /**
+             * Format: int64
+             * @description People with an open invitation to their account or address
+             * @example 5
+             */
+            invitees: number;
+            /**
+             * Format: int64
+             * @description Those of them whom the rule inviteesEligible counts: they would get a weight above 0
+             * @example 5
+             */
+            inviteesWithWeight: number;
+            /**
+             * Format: int64
+             * @example 2
+             */
+            members: number;
+            /**
+             * Format: int64
+             * @description Members whose own weight is above 0
+             * @example 1
+             */
+            voters: number;
         };
         FinishSignInRequest: {
             /** @description From the address that you came back to */

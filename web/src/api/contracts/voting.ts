@@ -260,6 +260,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/users/me/ineligible-votes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The open votes in my spaces on which I cannot vote, and why
+         * @description At most 20, the one that ends first at the top.
+         */
+        get: operations["ineligibleVotes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/users/me/pending-votes": {
         parameters: {
             query?: never;
@@ -387,7 +407,7 @@ export interface components {
         Electorate: {
             /** @description Members and weights are those of this instant */
             at: components["schemas"]["Instant"];
-            /** @description RFC 6962 root over the voters' leafHash, sorted by user id */
+            /** @description RFC 6962 root over the voters' leafHash, sorted by user id; those of invitees follow, sorted by inviteeId */
             merkleRoot: components["schemas"]["Sha256"] | null;
             proposalId: components["schemas"]["UUID"];
             ready?: boolean;
@@ -398,7 +418,7 @@ export interface components {
             totalWeight: components["schemas"]["WholeNumber"] | null;
             /**
              * Format: int64
-             * @description The number of voters, including delegates without own weight
+             * @description The number of voters, including delegates without own weight, and invitees if the rules count them
              */
             voters: number | null;
         };
@@ -445,15 +465,31 @@ export interface components {
          */
         Hurdle: "QUORUM" | "MAJORITY";
         /**
+         * @description You joined after the vote began; your weight was 0 then; or you had only delegated weight, and its owners have voted in person
+         * @enum {string}
+         */
+        IneligibleReason: "JOINED_LATER" | "NO_WEIGHT" | "NO_WEIGHT_LEFT";
+        IneligibleVote: {
+            endsAt: components["schemas"]["Instant"];
+            proposalId: components["schemas"]["UUID"];
+            reason: components["schemas"]["IneligibleReason"];
+            spaceId: components["schemas"]["UUID"];
+            /** @description The title of the proposal; null if it is not known */
+            title: string | null;
+        };
+        IneligibleVoteList: {
+            items: components["schemas"]["IneligibleVote"][];
+        };
+        /**
          * Format: date-time
          * @example 2022-03-10T16:15:50Z
          */
         Instant: string;
         /**
-         * @description What a bar measures: weight cast, in favour, against, for or abstaining, for or against, all that is eligible; or the number of voters (TURNOUT)
+         * @description What a bar measures: weight cast, in favour, against, for or abstaining, for or against, all that is eligible; or the number of voters (TURNOUT), also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED)
          * @enum {string}
          */
-        Measure: "CAST" | "FOR" | "AGAINST" | "FOR_ABSTAIN" | "FOR_AGAINST" | "ELIGIBLE" | "TURNOUT";
+        Measure: "CAST" | "FOR" | "AGAINST" | "FOR_ABSTAIN" | "FOR_AGAINST" | "ELIGIBLE" | "TURNOUT" | "PRESENT_OR_REPRESENTED";
         MyBallot: {
             /** @description The SHA-256 of the ballot as it was recorded */
             ballotHash: components["schemas"]["Sha256"];
@@ -713,6 +749,8 @@ export interface components {
             electorateRoot: string | null;
             /** @description All who could have voted */
             eligible: {
+                /** @description Voters without a ballot whose weight a delegate has cast. Only if the quorum counts them. */
+                represented?: components["schemas"]["WholeNumber"];
                 voters: components["schemas"]["WholeNumber"];
                 weight: components["schemas"]["WholeNumber"];
             };
@@ -891,6 +929,7 @@ export interface components {
             code: "TURNOUT";
             eligibleVoters: components["schemas"]["WholeNumber"];
             eligibleWeight: components["schemas"]["WholeNumber"];
+            represented?: components["schemas"]["WholeNumber"];
             text: string;
             weight: components["schemas"]["WholeNumber"];
         };
@@ -899,6 +938,8 @@ export interface components {
         VoterView: {
             /** @description The flows of the voter's own weight to delegates, who vote with it unless the voter does */
             given: components["schemas"]["Flow"][];
+            /** @description Only for a voter who was an invitee at the start: the id that leafHash has in place of userId */
+            inviteeId?: components["schemas"]["UUID"];
             /** @description The entry's leaf under the electorate's merkleRoot */
             leafHash: components["schemas"]["Sha256"];
             /** @description The part of receivedWeight that delegators have taken back by voting in person; null while the vote is hidden */
@@ -1301,6 +1342,26 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PageMyBallot"];
+                };
+            };
+        };
+    };
+    ineligibleVotes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The votes */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IneligibleVoteList"];
                 };
             };
         };

@@ -24,6 +24,7 @@ export function useFound(): (values: Values) => Promise<Schemas["Space"]> {
       about,
       template: template as Schemas["SpaceTemplate"],
       timeZone,
+      countRepresented: true,
     };
     if (body.slug.length < 3) {
       throw refused(text("address.short"));

@@ -4,7 +4,7 @@ import { useGet } from "../../api/use";
 import { Choices } from "../../parts/form/field";
 import { Show } from "../../parts/loading/loaded";
 import { Skeleton } from "../../parts/loading/skeleton";
-import type { Rules } from "../../rules/presets";
+import { countingRepresented, type Rules } from "../../rules/presets";
 import { delegation, duration, quorum } from "../../rules/voting";
 import { words } from "../../words/words";
 import { joinsWithoutWeight } from "./access";
@@ -56,7 +56,7 @@ export function Templates({ first, onChoose }: Props) {
 }
 
 function Brings({ template }: { template: Template }) {
-  const rules = template.defaultRules as Rules;
+  const rules = countingRepresented(template.defaultRules as Rules);
   const sentences = [duration(template.durationSeconds), quorum(rules.quorum), ...delegation(rules.delegation)];
   return (
     <div class="meaning" role="status">

@@ -3,6 +3,7 @@ import { NewcomerOffer } from "../../account/newcomer";
 import type { Schemas } from "../../api/types";
 import { useGet } from "../../api/use";
 import { Failure } from "../../parts/loading/failure";
+import { later } from "../../parts/loading/later";
 import { Skeleton } from "../../parts/loading/skeleton";
 import { Section } from "../../parts/page/page";
 import { SignInLink } from "../../parts/page/sign-in-link";
@@ -17,6 +18,7 @@ import { useBallotName, useVoter } from "./voter";
 import { Weight } from "./weight";
 
 const text = words<typeof import("../../words/vote.en.json")>("vote");
+const NoVoteReason = later(() => import("../../eligibility/no-vote-reason"), ["eligibility"], null);
 
 interface Props {
   proposal: Schemas["Proposal"];
@@ -77,12 +79,12 @@ function Mine({ proposal, userId, onReady, onCast }: Props & { userId: string })
   const isWaiting = voter.data === null ? voter.problem === null : !isKnown && stored.problem === null;
   useReady(!isWaiting, onReady);
 
-  if (isNotFound(voter.problem)) {
+  if (isNotFound(voter.problem) || (voter.data?.weight === "0" && isKnown && ballot === null)) {
     return (
-      <p class="row">
+      <div class="row">
         <Icon name="people" />
-        <span>{text("not-eligible")}</span>
-      </p>
+        <NoVoteReason proposal={proposal} hasEntry={voter.data !== null} />
+      </div>
     );
   }
   if (isWaiting) {

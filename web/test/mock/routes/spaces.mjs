@@ -1,5 +1,6 @@
 // Spaces and their rules: finding, founding and changing them.
 import { join, leave, memberOf, plain, runSpaceOf, settingsFrom, spaceOf, TEMPLATES } from "../community.mjs";
+import { countingRepresented } from "../counter.mjs";
 import { idOf } from "../data.mjs";
 import { created, pageOf, Refusal, signedIn } from "../server.mjs";
 import { spaceView } from "../views.mjs";
@@ -31,7 +32,7 @@ export default (data) => {
     },
     "POST /api/v1/spaces": (asked) => {
       const me = signedIn(asked);
-      const { template, timeZone, about = "", ...profile } = asked.body;
+      const { template, timeZone, countRepresented, about = "", ...profile } = asked.body;
       if (data.spaces.some(({ slug }) => slug === profile.slug)) {
         throw new Refusal(409, "slug-taken");
       }
@@ -49,7 +50,8 @@ export default (data) => {
       };
       const chosen = TEMPLATES.find(({ id }) => id === template);
       data.spaces.push(space);
-      data.settings.set(space.id, [settingsFrom(chosen, timeZone)]);
+      const defaultRules = countRepresented ? countingRepresented(chosen.defaultRules) : chosen.defaultRules;
+      data.settings.set(space.id, [settingsFrom({ ...chosen, defaultRules }, timeZone)]);
       join(data, space.id, me.id, { role: "OWNER" });
       return created(spaceView(space));
     },

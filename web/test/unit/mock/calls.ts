@@ -184,6 +184,7 @@ export const CALLS = {
     ],
     [`PUT ${HARBOUR}/delegations`, 403, { as: "newcomer", body: {} }],
     [`GET ${HARBOUR}/power/${ADA}`, 200],
+    [`GET ${HARBOUR}/electorate`, 200],
   ],
   proposals: [
     ["POST /proposals", 400, { body: { ...draft.body, title: "Short" } }],
@@ -233,6 +234,7 @@ export const CALLS = {
   ],
   voting: [
     ["GET /users/me/pending-votes", 200],
+    ["GET /users/me/ineligible-votes", 200],
     [`GET ${QUAY}/ballot`, 404],
     [`POST ${QUAY}/ballot/preview`, 200, { body: { choice: 1 } }],
     [`PUT ${QUAY}/ballot`, 201, { body: { choice: 1, reason: "I swim." } }],

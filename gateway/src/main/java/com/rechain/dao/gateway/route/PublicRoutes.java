@@ -82,6 +82,7 @@ public final class PublicRoutes {
                         new Route(
                                 "/api/v1/proposals/*/stream", VOTING, Traffic.STREAM, READ_METHODS),
                         readOnly("/api/v1/users/me/ballots", VOTING),
+                        readOnly("/api/v1/users/me/ineligible-votes", VOTING),
                         readOnly("/api/v1/users/me/pending-votes", VOTING),
                         readOnly("/api/v1/users/me/votes", VOTING),
                         plain("/api/v1/notifications/**", NOTIFICATION).unshared(),

@@ -32,20 +32,22 @@ class TemplateSettings implements FoundingSettings {
             UUID spaceId,
             SpaceTemplate template,
             @Nullable String timeZone,
+            boolean countRepresented,
             UUID founder,
             Instant now) {
         String zone = timeZone == null ? timeZoneOf(founder) : timeZone;
         SettingsView defaults = SettingsView.defaults(spaceId);
-        versions.add(defaults, settings(template.terms(), zone), founder, null, now);
+        versions.add(
+                defaults, settings(template.terms(), zone, countRepresented), founder, null, now);
     }
 
-    static Settings settings(TemplateTerms terms, String timeZone) {
+    static Settings settings(TemplateTerms terms, String timeZone, boolean countRepresented) {
         Settings usual = Settings.DEFAULT;
         return new Settings(
                 usual.proposing(),
                 usual.signOffs(),
                 usual.timelock(),
-                terms.rules(),
+                terms.rules(countRepresented),
                 usual.onlyByProposal(),
                 new Settings.Voting(terms.duration().toSeconds(), timeZone));
     }

@@ -149,7 +149,13 @@ public class SpaceService {
                         view.id(), view.slug(), view.name(), view.visibility(), founder, now));
         members.addFounder(view.id(), founder, now);
         if (values.template() != null) {
-            settings.set(view.id(), values.template(), values.timeZone(), founder, now);
+            settings.set(
+                    view.id(),
+                    values.template(),
+                    values.timeZone(),
+                    values.countRepresented(),
+                    founder,
+                    now);
         }
         return view;
     }

@@ -53,11 +53,24 @@ public record TemplateTerms(Joining joining, Quorum quorum, int days, Delegating
 
     /** The voting rules in the form in which settings have them. */
     public Map<String, Object> rules() {
+        return rules(false);
+    }
+
+    /**
+     * The same with a choice for quorums of members.
+     *
+     * @param countRepresented whether such a quorum counts members whose weight a delegate has cast
+     */
+    public Map<String, Object> rules(boolean countRepresented) {
+        String ofMembers =
+                countRepresented && delegating != Delegating.NEVER
+                        ? "PRESENT_OR_REPRESENTED"
+                        : "TURNOUT";
         return Map.of(
                 "quorum",
                 Map.of(
                         "base",
-                        quorum.members() ? "TURNOUT" : "CAST",
+                        quorum.members() ? ofMembers : "CAST",
                         "comparison",
                         "GE",
                         "numerator",

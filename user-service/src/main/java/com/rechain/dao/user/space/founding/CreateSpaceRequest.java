@@ -60,7 +60,12 @@ public record CreateSpaceRequest(
                                         + " profile.")
                 @TimeZoneName
                 @JsonInclude(JsonInclude.Include.NON_NULL)
-                @Nullable String timeZone) {
+                @Nullable String timeZone,
+        @Schema(
+                        description =
+                                "true lets the template's quorum of members count those who are present or represented, if the template has delegation. By default false.")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Boolean countRepresented) {
     /** Normalizes the texts. */
     public CreateSpaceRequest {
         // Validation comes later, and refuses null with the name of the field.
@@ -79,7 +84,8 @@ public record CreateSpaceRequest(
                 joining == null ? usualJoining() : joining,
                 Boolean.TRUE.equals(joinWithoutWeight),
                 template,
-                timeZone);
+                timeZone,
+                Boolean.TRUE.equals(countRepresented));
     }
 
     private Joining usualJoining() {

@@ -14,11 +14,13 @@ public interface FoundingSettings {
      * Stores the settings in the current transaction.
      *
      * @param timeZone null for that of the founder
+     * @param countRepresented whether a quorum of members counts those who are represented
      */
     void set(
             UUID spaceId,
             SpaceTemplate template,
             @Nullable String timeZone,
+            boolean countRepresented,
             UUID founder,
             Instant now);
 }

@@ -20,4 +20,5 @@ public record NewSpace(
         Joining joining,
         boolean joinWithoutWeight,
         @Nullable SpaceTemplate template,
-        @Nullable String timeZone) {}
+        @Nullable String timeZone,
+        boolean countRepresented) {}
