@@ -83,7 +83,11 @@ function Mine({ proposal, userId, onReady, onCast }: Props & { userId: string })
     return (
       <div class="row">
         <Icon name="people" />
-        <NoVoteReason proposal={proposal} hasEntry={voter.data !== null} />
+        {hasOnlyLink && voter.data === null ? (
+          <span>{text("not-eligible")}</span>
+        ) : (
+          <NoVoteReason proposal={proposal} hasEntry={voter.data !== null} />
+        )}
       </div>
     );
   }

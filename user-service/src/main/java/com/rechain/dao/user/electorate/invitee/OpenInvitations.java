@@ -53,7 +53,7 @@ final class OpenInvitations {
         Map<UUID, UUID> accounts = accounts(connection, spaceId, rows);
         Map<UUID, MembershipHistory> known =
                 MembershipHistory.of(connection, spaceId, Set.copyOf(accounts.values()));
-        Weight usual = Weight.ONE;
+        Weight usual = WeightLedger.ofNewMember(connection, spaceId);
 
         Map<Object, List<Row>> byPerson = new LinkedHashMap<>();
         for (Row row : rows) {

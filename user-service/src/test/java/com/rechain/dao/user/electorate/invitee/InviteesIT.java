@@ -90,6 +90,15 @@ class InviteesIT {
     }
 
     @Test
+    void whereJoiningGivesNoWeightOnlyAnInvitationWithOneCounts() {
+        owner.sends(Map.of("joinWithoutWeight", true)).header("If-Match", "*").patch("/api/v1/spaces/{id}", space).then().statusCode(200);
+        invite(Map.of("email", anAddress()));
+        invite(Map.of("email", anAddress(), "weight", "250"));
+
+        invitees(now()).then().body("weight", contains("250"));
+    }
+
+    @Test
     void aPersonWhoIsInvitedByHandleAndByAddressCountsOnce() {
         Mailbox.markConfirmed(primary, ada.handle());
         String older = invite(Map.of("handle", ada.handle(), "weight", "3"));
