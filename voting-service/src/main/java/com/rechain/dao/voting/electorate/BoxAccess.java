@@ -64,7 +64,8 @@ public class BoxAccess {
                 || !(members.find(spaceId, voterId) instanceof Membership.NotMember);
     }
 
-    private boolean maySee(Box box, Optional<UUID> userId) {
+    /** Whether this user may see a box that the caller has read already. */
+    public boolean maySee(Box box, Optional<UUID> userId) {
         return !visibility.isPrivate(box.spaceId())
                 || userId.filter(user -> isMember(box, user)).isPresent();
     }

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+import org.jspecify.annotations.Nullable;
 
-/** The route of proposal-service with the titles of published proposals. */
+/** The route of proposal-service with the titles and authors of published proposals. */
 @Path("/internal/v1/proposals/titles")
 @RegisterRestClient(configKey = "proposal-service")
 @RegisterClientHeaders(InternalSecretHeaders.class)
@@ -33,7 +34,7 @@ public interface ProposalTitlesApi {
         return ServiceErrors.exception(response);
     }
 
-    /** Titles by the ids of their proposals. */
+    /** Titles and authors by the ids of their proposals. An older release sends no authors. */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Titles(Map<UUID, String> titles) {}
+    record Titles(Map<UUID, String> titles, @Nullable Map<UUID, UUID> authors) {}
 }

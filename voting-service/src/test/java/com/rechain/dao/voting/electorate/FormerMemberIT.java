@@ -50,7 +50,9 @@ class FormerMemberIT {
                             "GET /api/v1/users/me/ballots",
                             "GET /api/v1/users/me/ineligible-votes",
                             "GET /api/v1/users/me/pending-votes",
-                            "GET /api/v1/users/me/votes");
+                            "GET /api/v1/users/me/votes",
+                            // Leaves such votes out; VoteSummaryIT tries it.
+                            "GET /api/v1/vote-summaries");
 
     FakeUserService users;
 

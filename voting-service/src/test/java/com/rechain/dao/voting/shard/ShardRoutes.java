@@ -45,6 +45,9 @@ class ShardRoutes {
                             "lists of a person's open votes; an invitee is then admitted by the key of each",
                     Pattern.compile("INSERT .*INTO voter_space .*"),
                             "only narrows the search for pending votes; committed by each shard for itself",
+                    Pattern.compile(
+                                    "SELECT .* FROM (box STRAIGHT_JOIN electorate|tally_counter counter|result|ballot FORCE INDEX \\(PRIMARY\\) WHERE voter_id) .*proposal_id IN .*"),
+                            "the summaries of a list; they go to the shards of its votes",
                     Pattern.compile("(UPDATE .*heartbeat SET|SELECT MIN.* FROM heartbeat).*"),
                             "every shard has a heartbeat, and the oldest counts",
                     Pattern.compile(

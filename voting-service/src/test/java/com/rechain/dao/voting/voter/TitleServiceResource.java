@@ -8,8 +8,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A proposal-service that knows only titles: each proposal is called "Title of" and its id. */
+/** A proposal-service that knows only titles and authors. A title is "Title of" and the id. */
 public final class TitleServiceResource implements QuarkusTestResourceLifecycleManager {
+    /** The author of all proposals. */
+    public static final String AUTHOR = "0198f6a2-7c00-7000-8000-00000000a001";
+
     private HttpStub http;
 
     @Override
@@ -35,6 +38,11 @@ public final class TitleServiceResource implements QuarkusTestResourceLifecycleM
                         .map(parameter -> parameter.replace("id=", ""))
                         .map("\"%1$s\":\"Title of %1$s\""::formatted)
                         .collect(Collectors.joining(","));
-        HttpStub.answer(exchange, 200, "application/json", "{\"titles\":{" + titles + "}}");
+        String authors = titles.replaceAll("Title of [\\w-]+", AUTHOR);
+        HttpStub.answer(
+                exchange,
+                200,
+                "application/json",
+                "{\"titles\":{%s},\"authors\":{%s}}".formatted(titles, authors));
     }
 }

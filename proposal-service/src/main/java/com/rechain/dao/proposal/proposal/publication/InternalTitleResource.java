@@ -1,6 +1,7 @@
 package com.rechain.dao.proposal.proposal.publication;
 
 import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.proposal.proposal.publication.PublicationService.Heading;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.GET;
@@ -11,9 +12,10 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells voting-service the titles of proposals that were published before it stored them. */
+/** Tells voting-service the titles and authors of published proposals, for its lists. */
 @Path("/internal/v1/proposals/titles")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -25,16 +27,18 @@ public class InternalTitleResource {
         this.publications = publications;
     }
 
-    /** Titles by the ids of their proposals. */
-    public record Titles(Map<UUID, String> titles) {
+    /** Titles and authors by the ids of their proposals. */
+    public record Titles(Map<UUID, String> titles, Map<UUID, UUID> authors) {
         public Titles {
             titles = Map.copyOf(titles);
+authors = Map.copyOf(authors);
         }
     }
 
     @GET
     @Operation(hidden = true)
     public Titles titles(@QueryParam("id") @Size(min = 1, max = 100) List<String> ids) {
-        return new Titles(publications.titles(ids.stream().map(UUID::fromString).toList()));
+        List<Heading> found = publications.headings(ids.stream().map(UUID::fromString).toList());
+return new Titles(found.stream().collect(Collectors.toMap(Heading::id, Heading::title)), found.stream().collect(Collectors.toMap(Heading::id, Heading::authorId)));
     }
 }

@@ -8,16 +8,14 @@ import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.ProposalRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Finds what was published. It reads the primary, because a replica may be behind. */
 @ApplicationScoped
 public class PublicationService {
     private static final String TITLES =
-            "SELECT id, title FROM proposal WHERE published_at IS NOT NULL AND id IN ";
+            "SELECT id, title, author_id FROM proposal WHERE published_at IS NOT NULL AND id IN ";
 
     private final Primary primary;
 
@@ -35,16 +33,13 @@ public class PublicationService {
                 .map(Publication::of);
     }
 
-    /** The titles of those of the proposals that are published. */
-    Map<UUID, String> titles(List<UUID> ids) {
-        List<Map.Entry<UUID, String>> titles =
-                primary.call(connection ->
-                        Sql.of(TITLES)
-                                .add(Sql.marks(ids.size()), ids.toArray())
-                                .list(
-                                        connection,
-                                        row -> Map.entry(Columns.id(row, 1), row.getString(2))));
-        return titles.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    /** What a list shows of a published proposal. */
+    record Heading(UUID id, String title, UUID authorId) {}
+
+    /** The headings of those of the proposals that are published. */
+    List<Heading> headings(List<UUID> ids) {
+        return primary.call(connection ->
+                Sql.of(TITLES).add(Sql.marks(ids.size()), ids.toArray()).list(connection, row -> new Heading(Columns.id(row, 1), row.getString(2), Columns.id(row, 3))));
     }
 
     private static boolean isUndecided(ProposalRow row) {

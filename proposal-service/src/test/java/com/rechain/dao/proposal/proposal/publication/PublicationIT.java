@@ -95,9 +95,10 @@ class PublicationIT {
     }
 
     @Test
-    void onlyPublishedProposalsHaveATitleToTell() {
+    void onlyPublishedProposalsHaveATitleAndAnAuthorToTell() {
         FakeSpace space = users.aSpace();
-        UUID published = aPublished(space.id(), space.aMember(5));
+        UUID author = space.aMember(5);
+        UUID published = aPublished(space.id(), author);
         UUID draft = aDraft(space.id(), space.aMember(5));
 
         given().header(InternalOnly.SECRET_HEADER, backing.secrets().value("internal"))
@@ -105,7 +106,8 @@ class PublicationIT {
                 .get("/internal/v1/proposals/titles")
                 .then()
                 .statusCode(200)
-                .body("titles.keySet()", contains(published.toString()));
+                .body("titles.keySet()", contains(published.toString()))
+.body("authors.values()", contains(author.toString()));
     }
 
     private Response publication(UUID id) {
