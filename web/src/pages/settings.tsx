@@ -73,7 +73,9 @@ function ProfileForm({ me, etag, onChange }: Props) {
     onChange();
   };
   const send = async ({ displayName = "", locale = "", timeZone = "" }) => {
-    await change({ displayName: displayName.trim(), locale, timeZone });
+    // The form has only the language. The region of the account stays unless that changes.
+    const tag = me.locale?.startsWith(`${locale}-`) ? me.locale : locale;
+    await change({ displayName: displayName.trim(), locale: tag, timeZone });
     toast(text("saved"));
     if (isLanguage(locale) && locale !== language()) {
       await chooseLanguage(locale);

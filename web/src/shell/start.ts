@@ -2,7 +2,14 @@ import { h, render } from "preact";
 import { type Account, account } from "../api/account/session";
 import { askToSignInBy } from "../api/client";
 import { setDraftOwner } from "../parts/form/drafts";
-import { type Language, language, preferredLanguage, rememberLanguage, setLanguage } from "../words/language";
+import {
+  type Language,
+  language,
+  preferredLanguage,
+  rememberLanguage,
+  setLanguage,
+  setRegion,
+} from "../words/language";
 import { loadProblems } from "../words/problems";
 import { loadedAreas, loadWords } from "../words/words";
 import { App } from "./app";
@@ -28,6 +35,7 @@ export async function start(routes: readonly Route[]): Promise<void> {
 /** Parts know nothing of accounts. */
 function takeNoteOf(who: Account | null): void {
   setDraftOwner(who?.id ?? null);
+  setRegion(who?.locale);
   document.documentElement.toggleAttribute("data-member", who !== null);
 }
 

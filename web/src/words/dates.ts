@@ -6,7 +6,6 @@ const DAY = 24 * HOUR;
 const UNITS = [
   ["year", 365 * DAY],
   ["month", 30 * DAY],
-  ["week", 7 * DAY],
   ["day", DAY],
   ["hour", HOUR],
   ["minute", MINUTE],
@@ -63,18 +62,21 @@ export function isSameTime(at: Date, zone: string, other: string): boolean {
   return zone === other || clock(zone) === clock(other);
 }
 
-/** "in 3 days", "2 hours ago", in the largest unit that fits. */
+/**
+ * "in 3 days", "2 hours ago": the nearest number, in the largest unit that fits twice. There are no weeks, which would hide
+ * days that matter. Minutes are rounded towards now, so a vote in its last two hours never ends sooner than it says.
+ */
 export function formatRelative(at: Date, now = new Date()): string {
   const seconds = (at.getTime() - now.getTime()) / 1000;
-  const [unit, length] = UNITS.find(([, size]) => Math.abs(seconds) >= size) ?? ["minute", MINUTE];
-  // Rounded towards now: a vote never ends later than it says.
-  const amount = Math.trunc(seconds / length);
-  // "In 1 day", not "tomorrow": in 26 hours it can be the day after.
+  const distance = Math.abs(seconds);
+  const [unit, length] = UNITS.find(([, size]) => distance >= 2 * size) ?? ["minute", MINUTE];
+  const amount = Math.sign(seconds) * (unit === "minute" ? Math.floor : Math.round)(distance / length);
+  // "In 2 days", not "the day after tomorrow": in 50 hours it can be the day after that.
   return formatter("RelativeTimeFormat", { numeric: amount === 0 ? "auto" : "always" }).format(amount, unit);
 }
 
 /** How long until the relative time reads differently, in milliseconds. */
 export function nextChange(at: Date, now = new Date()): number {
   const distance = Math.abs(at.getTime() - now.getTime()) / 1000;
-  return (distance < HOUR ? MINUTE / 4 : distance < DAY ? 5 * MINUTE : HOUR) * 1000;
+  return (distance < 3 * HOUR ? MINUTE / 4 : distance < 3 * DAY ? 5 * MINUTE : HOUR) * 1000;
 }

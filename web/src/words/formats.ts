@@ -1,4 +1,4 @@
-import { language } from "./language";
+import { formatLocale } from "./language";
 
 type Kinds = Pick<typeof Intl, "DateTimeFormat" | "ListFormat" | "NumberFormat" | "PluralRules" | "RelativeTimeFormat">;
 
@@ -8,7 +8,7 @@ const made = new Map<string, unknown>();
 export function formatter<K extends keyof Kinds>(
   kind: K,
   options: ConstructorParameters<Kinds[K]>[1] = {},
-  locale: string = language(),
+  locale: string = formatLocale(),
 ): InstanceType<Kinds[K]> {
   const key = JSON.stringify([kind, locale, options]);
   let found = made.get(key) as InstanceType<Kinds[K]> | undefined;

@@ -6,10 +6,23 @@ export type Language = keyof typeof LANGUAGES;
 const CHOSEN = "language";
 
 let current: Language = "en";
+let region: string | undefined;
 
 /** The language of the page. */
 export function language(): Language {
   return current;
+}
+
+/** The language of the page with the reader's region, such as `en-GB`. It decides how dates and numbers are written. */
+export function formatLocale(): string {
+  return region ? `${current}-${region}` : current;
+}
+
+/** Takes the region from the account's locale, or else from the first of the browser's that has one. */
+export function setRegion(accountLocale?: string | null): void {
+  region = [accountLocale, ...navigator.languages]
+    .map((tag) => /^[a-z]+(?:-[a-z]{4})?-([a-z]{2}|\d{3})(?:-|$)/i.exec(tag ?? "")?.[1])
+    .find(Boolean);
 }
 
 /** The one that the person chose here, else the first of the browser's that we have. */

@@ -1,10 +1,14 @@
 import { afterEach, expect, it } from "vitest";
 import { initials } from "../../src/parts/picture/person";
 import { formatRelative, formatTime, isSameTime } from "../../src/words/dates";
-import { setLanguage } from "../../src/words/language";
+import { setLanguage, setRegion } from "../../src/words/language";
 import { formatNumber, formatShare, shareOf } from "../../src/words/numbers";
 
-afterEach(() => setLanguage("en"));
+afterEach(() => {
+  Object.assign(navigator, { languages: ["en"] });
+  setLanguage("en");
+  setRegion();
+});
 
 it("writes weights of any length exactly", () => {
   expect(formatNumber("12345678901234567890123456789012345678")).toBe(
@@ -20,14 +24,37 @@ it("shares are exact, and nothing of nothing is nothing", () => {
   expect(shareOf("0", "0")).toBe(0);
 });
 
-it("never says that there is more time than there is", () => {
+it.each([
+  [13 * 24 + 23, "in 14 days"],
+  [71, "in 3 days"],
+  [50, "in 2 days"],
+  [47, "in 47 hours"],
+  [2.9, "in 3 hours"],
+  [1.999, "in 119 minutes"],
+  [0.001, "this minute"],
+  [-71, "3 days ago"],
+  [-59 * 24, "59 days ago"],
+  [-700 * 24, "23 months ago"],
+])("writes a distance of %d hours as %s", (hours, expected) => {
   const now = new Date("2026-12-24T10:00:00Z");
-  const later = (hours: number) => new Date(now.getTime() + hours * 3_600_000);
 
-  expect(formatRelative(later(47), now)).toBe("in 1 day");
-  expect(formatRelative(later(1.9), now)).toBe("in 1 hour");
-  expect(formatRelative(later(-49), now)).toBe("2 days ago");
-  expect(formatRelative(later(0.001), now)).toBe("this minute");
+  expect(formatRelative(new Date(now.getTime() + hours * 3_600_000), now)).toBe(expected);
+});
+
+it.each([
+  ["en", ["en-GB", "en-US"], null, /^Sun,? 24 Jan, 18:00$/],
+  ["en", ["en-US"], "en-GB", /^Sun,? 24 Jan, 18:00$/],
+  ["en", ["en", "en-Latn-GB"], "en", /^Sun,? 24 Jan, 18:00$/],
+  ["en", ["en-US"], null, /^Sun, Jan 24, 6:00\sPM$/],
+  ["de", ["de-AT"], null, /^So\., 24\. Jän\., 18:00$/],
+  ["es", ["es-US"], null, /6:00\sp/],
+] as const)("writes %s for a browser in %j and an account in %s", (language, languages, account, expected) => {
+  const at = new Date("2027-01-24T17:00:00Z");
+  Object.assign(navigator, { languages });
+  setLanguage(language);
+  setRegion(account);
+
+  expect(formatTime(at, "Europe/Berlin", at)).toMatch(expected);
 });
 
 it("writes times in the zone of the space, with the year where it differs", () => {
