@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { account } from "./account/session";
+import { batched } from "./batch";
 import { api } from "./client";
 import type { Schemas } from "./types";
 
@@ -56,27 +57,7 @@ function useKnown<T>(
   return known.id === id ? known.value : null;
 }
 
-/** Those who are asked for at the same time go into one request. */
-let waiting: Map<string, (person: Schemas["PublicAccount"] | null) => void> | null = null;
-const MOST = 50;
-
-function askForPerson(id: string): Promise<Schemas["PublicAccount"] | null> {
-  return new Promise((answer) => {
-    if (waiting === null || waiting.size >= MOST) {
-      const together = new Map<string, typeof answer>();
-      waiting = together;
-      setTimeout(() => void fetchPeople(together));
-    }
-    waiting.set(id, answer);
-  });
-}
-
-async function fetchPeople(asked: NonNullable<typeof waiting>): Promise<void> {
-  if (waiting === asked) {
-    waiting = null;
-  }
-  const found = await api.get("/api/v1/users", { query: { id: [...asked.keys()] } }).catch(() => null);
-  for (const [id, answer] of asked) {
-    answer(found?.data.items.find((person) => person.id === id) ?? null);
-  }
-}
+const askForPerson = batched(
+  (id) => api.get("/api/v1/users", { query: { id } }),
+  ({ id }) => id,
+);

@@ -6,7 +6,7 @@ import { Press } from "../parts/form/press";
 import { Empty } from "../parts/list/empty";
 import { Filter } from "../parts/list/filter";
 import { Search } from "../parts/list/search";
-import { VoteCard } from "../parts/list/vote-card";
+import { VoteCardView } from "../parts/list/vote-card";
 import { Failure } from "../parts/loading/failure";
 import { Skeleton } from "../parts/loading/skeleton";
 import { Notice } from "../parts/page/notice";
@@ -25,7 +25,7 @@ import { Menu } from "../parts/window/menu";
 import { toast } from "../parts/window/toast";
 import { VoteRules } from "../rules/vote-rules";
 import { Changes } from "./parts/changes";
-import { FILES, MARKDOWN, PEOPLE, STATES } from "./parts/examples";
+import { FILES, MARKDOWN, PEOPLE, STANDING, STATES } from "./parts/examples";
 import { Table } from "./parts/table";
 import Voting from "./parts/voting";
 
@@ -66,13 +66,15 @@ export default function Parts() {
         <ul class="cards two">
           {STATES.slice(2, 8).map((state, i) => (
             <li key={state}>
-              <VoteCard
+              <VoteCardView
                 id={state}
                 title={i === 1 ? "ميزانية الحديقة المشتركة" : `A vote that is ${state.toLowerCase()}`}
                 space="Harbour Collective"
                 state={state}
                 startsAt={fromNow(30)}
                 endsAt={fromNow(i < 2 ? 5 + i * 50 : -40)}
+                author="Mei Tanaka"
+                summary={{ voted: i % 2 === 1, hidden: i === 2, standing: i === 2 ? null : STANDING }}
               />
             </li>
           ))}

@@ -2,9 +2,9 @@ import "../../common";
 import { useSpace } from "../../api/names";
 import type { Schemas } from "../../api/types";
 import { useList } from "../../api/use";
+import { VoteCard } from "../../cards/vote-card";
 import { Empty } from "../../parts/list/empty";
 import { List } from "../../parts/list/list";
-import { VoteCard } from "../../parts/list/vote-card";
 import { words } from "../../words/words";
 import { Mine } from "./mine";
 
@@ -25,13 +25,21 @@ function Proposals() {
 }
 
 function Proposal({
-  proposal: { id, title, spaceId, state, startsAt, endsAt },
+  proposal: { id, title, authorId, spaceId, state, startsAt, endsAt },
 }: {
   proposal: Schemas["ProposalSummary"];
 }) {
   const space = useSpace(spaceId)?.name ?? null;
   return (
-    <VoteCard id={id} title={title || null} space={space} state={state} startsAt={startsAt} endsAt={endsAt}>
+    <VoteCard
+      id={id}
+      title={title || null}
+      authorId={authorId}
+      space={space}
+      state={state}
+      startsAt={startsAt}
+      endsAt={endsAt}
+    >
       {state === "DRAFT" && <span>{text("draft")}</span>}
     </VoteCard>
   );

@@ -47,3 +47,11 @@ A link that is not safe loses its address: [press me](javascript:alert(1)). <b>H
 export const FILES = `![The north quay at noon](/images/${"a".repeat(32)}-1200x500-8fb0c4)
 
 [plan.pdf](/files/${"b".repeat(32)} "1234567 bytes")`;
+
+export const STANDING = {
+  ballots: 12,
+  voters: 50,
+  quorum: { base: "TURNOUT", left: "12", right: "20", reached: false },
+  leading: "For",
+  winners: [],
+};

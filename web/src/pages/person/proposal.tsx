@@ -1,6 +1,6 @@
 import { useSpace } from "../../api/names";
 import type { Schemas } from "../../api/types";
-import { VoteCard } from "../../parts/list/vote-card";
+import { VoteCard } from "../../cards/vote-card";
 
 /** A proposal by the person, with the name of its space. */
 export function Proposal({ vote }: { vote: Schemas["ProposalSummary"] }) {
@@ -9,6 +9,7 @@ export function Proposal({ vote }: { vote: Schemas["ProposalSummary"] }) {
     <VoteCard
       id={vote.id}
       title={vote.title}
+      authorId={vote.authorId}
       space={space}
       state={vote.state}
       startsAt={vote.startsAt}

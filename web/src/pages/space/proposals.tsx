@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
 import type { Schemas } from "../../api/types";
 import { useList } from "../../api/use";
+import { VoteCard } from "../../cards/vote-card";
 import { Empty } from "../../parts/list/empty";
 import { List } from "../../parts/list/list";
 import { Search } from "../../parts/list/search";
-import { VoteCard } from "../../parts/list/vote-card";
 import { useSteady } from "../../parts/loading/loaded";
 import { Icon } from "../../parts/picture/icon";
 import { useFilters } from "../../shell/filters";
@@ -60,7 +60,14 @@ export function Proposals({ here, query }: { here: Here; query: URLSearchParams 
         }
       >
         {(vote) => (
-          <VoteCard id={vote.id} title={vote.title} state={vote.state} startsAt={vote.startsAt} endsAt={vote.endsAt}>
+          <VoteCard
+            id={vote.id}
+            title={vote.title}
+            authorId={vote.authorId}
+            state={vote.state}
+            startsAt={vote.startsAt}
+            endsAt={vote.endsAt}
+          >
             {vote.labels.length > 0 && <span dir="auto">{vote.labels.join(" · ")}</span>}
           </VoteCard>
         )}

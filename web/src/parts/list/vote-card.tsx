@@ -3,11 +3,14 @@ import { words } from "../../words/words";
 import { Icon } from "../picture/icon";
 import { type StateBadge as Badge, StateBadge } from "../text/badge";
 import { RelativeTime } from "../text/time";
+import { type Standing, VoteStanding } from "./vote-standing";
 
 const text = words<typeof import("../../words/common.en.json")>("common");
 const SOON = 24 * 3_600_000;
+const WITHOUT_STANDING = ["DRAFT", "SIGNING", "PENDING", "CANCELED"];
+const UNDECIDED = ["ACTIVE", "TALLYING", "HELD"];
 
-interface Props {
+export interface VoteCardProps {
   id: string;
   title: string | null;
   /** The name of the space, where the list has votes of several. */
@@ -19,8 +22,13 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** A vote in a list: what it is about, and how much time is left. */
-export function VoteCard({ id, title, space, state, startsAt, endsAt, children }: Props) {
+interface Props extends VoteCardProps {
+  author?: string | undefined;
+  summary: { voted: boolean; hidden: boolean; standing: Standing | null } | null;
+}
+
+/** A vote in a list. It holds the place of the author and the summary until they are known. Pages use `<VoteCard>`. */
+export function VoteCardView({ id, title, space, state, startsAt, endsAt, author, summary, children }: Props) {
   const left = new Date(endsAt).getTime() - Date.now();
   const isOpen = state === "ACTIVE";
   return (
@@ -34,7 +42,7 @@ export function VoteCard({ id, title, space, state, startsAt, endsAt, children }
         <a href={state === "DRAFT" ? `/write/${id}` : `/p/${id}`}>{title ?? text("untitled")}</a>
       </h3>
       <div class="facts">
-        {!isOpen && <StateBadge state={state} />}
+        <StateBadge state={state} />
         {isOpen && (
           <span class={left < SOON ? "fact soon" : "fact"}>
             <Icon name="clock" />
@@ -47,6 +55,18 @@ export function VoteCard({ id, title, space, state, startsAt, endsAt, children }
         {!isOpen && state !== "DRAFT" && left < 0 && <RelativeTime at={endsAt} />}
         {children}
       </div>
+      {state !== "DRAFT" && (
+        <p class="card-line">
+          <span>{author && text.with("card.by", { name: <bdi>{author}</bdi> })}</span>
+          {summary?.voted && (
+            <span class="fact voted">
+              <Icon name="check" />
+              {text("card.voted")}
+            </span>
+          )}
+        </p>
+      )}
+      {!WITHOUT_STANDING.includes(state) && <VoteStanding summary={summary} isOver={!UNDECIDED.includes(state)} />}
     </div>
   );
 }

@@ -7,7 +7,7 @@ const TONES = {
   DRAFT: "quiet",
   SIGNING: "info",
   PENDING: "info",
-  ACTIVE: "accent",
+  ACTIVE: "open",
   TALLYING: "info",
   HELD: "info",
   COMPLETED: "good",
@@ -25,7 +25,7 @@ const TONES = {
   CANCELED: "quiet",
 } satisfies Record<string, Tone>;
 
-export type Tone = "quiet" | "info" | "accent" | "good" | "danger";
+export type Tone = "quiet" | "info" | "open" | "accent" | "good" | "danger";
 
 /** A short word on a coloured ground. */
 export function Badge({ tone = "quiet", children }: { tone?: Tone; children: string }) {

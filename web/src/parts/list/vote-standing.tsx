@@ -1,0 +1,77 @@
+import { choiceName } from "../../words/choices";
+import { formatter } from "../../words/formats";
+import { formatList, shareOf } from "../../words/numbers";
+import { words } from "../../words/words";
+import { Icon } from "../picture/icon";
+import { Progress } from "../picture/progress";
+
+const text = words<typeof import("../../words/common.en.json")>("common");
+
+export interface Standing {
+  ballots: number;
+  voters: number;
+  /** `left` is what was measured and `right` what is needed, on one scale. */
+  quorum: { base: string; left: string; right: string; reached: boolean };
+  leading: string | null;
+  winners: string[];
+}
+
+interface Props {
+  /** Null until it is known. */
+  summary: { hidden: boolean; standing: Standing | null } | null;
+  isOver: boolean;
+}
+
+/** Two lines of a card: the turnout, and who leads or won. They keep their height while they are empty. */
+export function VoteStanding({ summary, isOver }: Props) {
+  const standing = summary?.standing;
+  return (
+    <>
+      <p class="card-line turnout">
+        {summary?.hidden && (
+          <span class="fact">
+            <Icon name="lock" />
+            <span>{text("card.hidden")}</span>
+          </span>
+        )}
+        {standing && <Turnout {...standing} />}
+      </p>
+      <p class="card-line">{standing && <Lead {...standing} isOver={isOver} />}</p>
+    </>
+  );
+}
+
+/** The bar shows how much of the quorum is reached, or the turnout if there is no quorum. */
+function Turnout({ ballots, voters, quorum: { base, left, right, reached } }: Standing) {
+  const turnout = text("card.turnout", { ballots, voters });
+  // A threshold of votes against stops a proposal; it is no goal.
+  const hasQuorum = right !== "0" && base !== "AGAINST";
+  // Rounded down, so that a missed quorum never reads as 100 %.
+  const percent = Math.min(99, Math.floor(shareOf(left, right) * 100 + 1e-6));
+  const share = formatter("NumberFormat", { style: "percent" }).format(percent / 100);
+  const quorum = reached ? text("card.quorum-reached") : text("card.quorum", { share });
+  return (
+    <>
+      <span>{turnout}</span>
+      {hasQuorum && <span>{quorum}</span>}
+      <span class="card-bar" aria-hidden="true">
+        {hasQuorum ? (
+          <Progress label={quorum} part={left} whole={right} tone={reached ? "good" : "quiet"} />
+        ) : (
+          <Progress label={turnout} part={BigInt(ballots)} whole={BigInt(voters)} />
+        )}
+      </span>
+    </>
+  );
+}
+
+function Lead({ leading, winners, isOver }: Standing & { isOver: boolean }) {
+  const options = winners.length > 0 ? winners : leading === null ? [] : [leading];
+  const option = (
+    <strong>
+      <bdi>{formatList(options.map(choiceName))}</bdi>
+    </strong>
+  );
+  const key = winners.length > 0 ? "card.won" : isOver ? "card.most" : "card.leading";
+  return options.length === 0 ? null : <span>{text.with(key, { option })}</span>;
+}

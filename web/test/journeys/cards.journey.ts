@@ -1,0 +1,103 @@
+import type { Page } from "playwright-core";
+import { describe, expect, it } from "vitest";
+import { PHONE } from "../browser.mjs";
+import { idOf } from "../mock/data.mjs";
+import { Refusal } from "../mock/server.mjs";
+import { journey } from "./journey";
+
+const { open, mock } = journey();
+
+const QUAY = "Open the north quay to swimmers in summer";
+const TREES = "Plant forty trees along the windward road";
+const SUMMARIES = "**/vote-summaries?*";
+
+const proposal = (title: string) => mock().data.proposals.find(({ id }) => id === idOf(title));
+const card = (page: Page, title: string) => page.locator(".vote-card", { hasText: title }).first();
+const linesOf = (page: Page, title: string) => card(page, title).locator(".card-line").allInnerTexts();
+const plain = (lines: string[]) => lines.map((line) => line.replace(/[\u2068\u2069]/g, "").replace(/\s+/g, " "));
+
+/** A vote for or against by Mei, with a quorum of people. */
+function vote(title: string, votes: number[], rules = {}) {
+  const quorum = { base: "TURNOUT", amount: "20", comparison: "GE" };
+  const changes = { system: "basic", choices: ["For", "Against", "Abstain"], authorId: idOf("mei"), votes };
+  mock().data.freeze(proposal(title), { ...changes, rules: { quorum, ...rules } });
+  return mock().data.people.find(({ handle }) => handle === "mei").displayName;
+}
+
+describe("a card", () => {
+  it("shows state, author, turnout, quorum, the leader or the result, and whether I voted", async () => {
+    const mei = vote(QUAY, [0, 12, 0]);
+    vote(TREES, [29, 0, 0]);
+    const page = await open("/s/harbour", { as: "ada" });
+
+    await expect
+      .poll(async () => plain(await linesOf(page, QUAY)))
+      .toEqual([`by ${mei}`, "12 of 55 voted 60% of the quorum", "Leading: Against"]);
+    expect(plain(await linesOf(page, TREES))).toEqual([
+      `by ${mei} You voted`,
+      "30 of 55 voted Quorum reached",
+      "Result: For",
+    ]);
+    expect(await card(page, QUAY).locator(".badge.open").textContent()).toBe("Open");
+  });
+
+  it("tells nothing of a hidden tally", async () => {
+    const mei = vote(QUAY, [0, 12, 0], { visibility: "HIDDEN_UNTIL_CLOSE" });
+    const page = await open("/s/harbour");
+
+    await expect
+      .poll(async () => plain(await linesOf(page, QUAY)))
+      .toEqual([`by ${mei}`, "Hidden until the vote closes", ""]);
+  });
+
+  it("stays usable if the figures do not come", async () => {
+    const body = JSON.stringify(new Refusal(500, "internal-error").answer);
+    const before = (page: Page) =>
+      page.route(SUMMARIES, (route) => route.fulfill({ status: 500, contentType: "application/problem+json", body }));
+    const page = await open("/s/harbour", { before });
+
+    await card(page, QUAY).getByText(/^by /).waitFor();
+    expect(await page.getByRole("alert").allTextContents()).not.toContainEqual(expect.stringMatching(/\w/));
+  });
+});
+
+it.each([
+  ["/", 2],
+  ["/s/harbour", 1],
+  ["/me", 1],
+  ["/me/written", 1],
+  ["/u/mei", 1],
+])("%s asks once for each of its %i lists, and no card moves", async (path, lists) => {
+  vote(QUAY, [3, 12, 0]);
+  proposal(TREES).authorId = idOf("ada");
+  let asked = 0;
+  const { promise: isAllowed, resolve: allow } = deferred();
+  const before = (page: Page) =>
+    page.route(SUMMARIES, async (route) => {
+      asked++;
+      await isAllowed;
+      await route.continue();
+    });
+  const page = await open(path, { as: "ada", locale: "de", ...PHONE, before });
+  const boxes = () => page.locator(".vote-card").evaluateAll((all) => all.map((one) => one.clientHeight));
+  await expect.poll(() => page.locator("ul:has(.vote-card)").count()).toBeGreaterThanOrEqual(lists);
+  const empty = await boxes();
+
+  allow();
+
+  await expect.poll(() => page.locator(".facts + .card-line:not(:has(bdi))").count()).toBe(0);
+  await page.locator(".card-bar").first().waitFor({ state: "attached" });
+  expect(await boxes()).toEqual(empty);
+  const isCut = (all: Element[]) =>
+    all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent);
+  expect(await page.locator(".card-line.turnout > span:first-child").evaluateAll(isCut)).toEqual([]);
+  expect(asked).toBeLessThanOrEqual(lists);
+});
+
+function deferred() {
+  let resolve = () => {};
+  const promise = new Promise<void>((done) => {
+    resolve = done;
+  });
+  return { promise, resolve };
+}
