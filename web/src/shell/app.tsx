@@ -80,7 +80,7 @@ function Footer() {
           </a>
         ))}
         <a href="/docs">{text("api")}</a>
-        <a href="/health">{text("health")}</a>
+        <a href="/status">{text("health")}</a>
       </nav>
     </footer>
   );

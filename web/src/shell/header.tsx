@@ -13,6 +13,7 @@ import { LANGUAGES, type Language, language } from "../words/language";
 import { explain } from "../words/problems";
 import { words } from "../words/words";
 import { BrandLink } from "./brand";
+import { SpaceSwitcher } from "./space-switcher";
 import { chooseLanguage } from "./start";
 import { chooseTheme, type Theme, theme } from "./theme";
 
@@ -24,9 +25,7 @@ export function Header() {
   return (
     <header class="header">
       <BrandLink />
-      <nav aria-label={text("nav")}>
-        <a href="/spaces">{text("spaces")}</a>
-      </nav>
+      <nav aria-label={text("nav")}>{who ? <SpaceSwitcher /> : <a href="/spaces">{text("spaces")}</a>}</nav>
       <div class="header-end">
         {who && <Bell />}
         <Menu label={text("settings")} button={<Icon name="globe" />}>

@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { checkResponse, findRoute, isApi, parseRoute } from "./contracts.mjs";
 import { createData } from "./data.mjs";
 import { ALWAYS, headersOfFile, OF_UPLOADS } from "./headers.mjs";
+import { healthOf } from "./health.mjs";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
 const DIST = join(here, "../../dist");
@@ -84,6 +85,9 @@ export async function startMock({ port = 0, site = DIST, beforePage = () => {}, 
       if (isApi(url.pathname)) {
         checkResponse(request.method, url.pathname, response, report);
         await answer(routes, data, request, url, response, report);
+      } else if (url.pathname === "/health") {
+        const health = healthOf(data.health);
+        send(response, health.status === "DOWN" ? 503 : 200, health);
       } else if (url.pathname === PROVIDER) {
         // The provider knows Mei, and asks nothing.
         response.writeHead(303, { Location: `${address()}/signing-in#code=mei&state=1` }).end();

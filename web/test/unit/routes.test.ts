@@ -91,7 +91,7 @@ it.each(parts)("$part has its words when $user shows it", ({ user, part, words }
 
 it("leads from every link to a page", () => {
   /** Pages of the server, places on the same page, and other sites. */
-  const others = /^(#|\/docs|\/health|\w+:|\$\{)/;
+  const others = /^(#|\/docs|\w+:|\$\{)/;
   const isSame = (link: string[], path: string[]) =>
     link.length === path.length &&
     link.every((part, i) => part === path[i] || part === "*" || path[i]?.startsWith(":"));

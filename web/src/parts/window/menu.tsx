@@ -5,8 +5,8 @@ interface Props {
   /** What the button says to screen readers, if its content is a picture. */
   label?: string;
   button: ComponentChildren;
-  /** Links and buttons, each an `li`. */
-  children: ComponentChildren;
+  /** Links and buttons, each an `li`. A function is called only while the menu is open. */
+  children: ComponentChildren | (() => ComponentChildren);
 }
 
 /** A button that shows more to choose from. It closes by Escape, by a choice, and when the focus leaves. */
@@ -59,7 +59,7 @@ export function Menu({ label, button, children }: Props) {
       </button>
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: what is chosen inside has the keyboard */}
       <ul id={id} hidden={!isOpen} onClick={choose}>
-        {children}
+        {typeof children === "function" ? isOpen && children() : children}
       </ul>
     </div>
   );
