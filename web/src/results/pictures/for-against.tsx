@@ -1,30 +1,32 @@
 import { Ratio } from "../../count/ratio";
+import { Progress } from "../../parts/picture/progress";
 import { words } from "../../words/words";
 import { formatPart, formatScore } from "../numbers";
 import { partOf, type Shown, type Threshold } from "../shown";
 import { Sign, type Tone } from "../sign";
-import { across, percent } from "./side";
+import { across, percent, textScale } from "./side";
 
 const text = words<typeof import("../../words/result.en.json")>("result");
 
 /** By the numbers of the options. The legend has a sign for each, beside the colour. */
 const TONES: readonly Tone[] = ["for", "against", "abstain", "veto"];
-const [TOP, HEIGHT, ALL] = [22, 32, 78];
+const HEIGHT = 32;
 
-/** One bar of all votes, with marks where it must get to. */
+/** One bar of all votes, with a mark where its first part must get to. The quorum has a bar of its own. */
 export function ForAgainst({ shown }: { shown: Shown }) {
   const isObjection = shown.thresholds.some(({ base, name }) => name === "quorum" && base === "AGAINST");
   const marks = shown.thresholds.filter((one) => one.needed > 0n && isFromZero(one, isObjection));
   const whole = Ratio.of([shown.cast, 1n, ...marks.map(({ needed }) => needed)].reduce((a, b) => (a > b ? a : b)));
   // What a mark is about begins at zero.
   const parts = isObjection ? order(shown, [2, 4, 1, 3]) : order(shown, [1, 2, 4, 3]);
-  const hasBelow = marks.some(({ name }) => name === "quorum");
+  const quorum = shown.thresholds.find(({ name, needed }) => name === "quorum" && needed > 0n && !isObjection);
+  const top = marks.length > 0 ? 22 * textScale() : 0;
   let end = 0;
   const cast = Ratio.of(shown.cast === 0n ? 1n : shown.cast);
   return (
     <figure class="for-against">
-      <svg width="100%" height={hasBelow ? ALL : TOP + HEIGHT} role="img" aria-label={text("picture.bar")}>
-        <rect class="missing" y={TOP} width="100%" height={HEIGHT} rx="6" />
+      <svg width="100%" height={top + HEIGHT} role="img" aria-label={text("picture.bar")}>
+        <rect class="missing" y={top} width="100%" height={HEIGHT} rx="6" />
         {parts.map(({ choice, value }) => {
           const width = partOf(value, whole);
           const start = end;
@@ -34,14 +36,14 @@ export function ForAgainst({ shown }: { shown: Shown }) {
               key={choice}
               class={TONES[choice - 1]}
               x={across(start, width)}
-              y={TOP}
+              y={top}
               width={percent(width)}
               height={HEIGHT}
             />
           );
         })}
         {marks.map((mark) => (
-          <Mark key={mark.name} mark={mark} at={partOf(Ratio.of(mark.needed), whole)} isObjection={isObjection} />
+          <Mark key={mark.name} mark={mark} at={partOf(Ratio.of(mark.needed), whole)} top={top} />
         ))}
       </svg>
       <ul class="legend">
@@ -56,6 +58,7 @@ export function ForAgainst({ shown }: { shown: Shown }) {
           </li>
         ))}
       </ul>
+      {quorum && <Quorum {...quorum} />}
     </figure>
   );
 }
@@ -65,20 +68,34 @@ function order({ scores }: Shown, choices: readonly number[]) {
 }
 
 /** Whether the mark says how far what begins at zero must get. Other thresholds stand in the list below. */
-function isFromZero({ name, base }: Threshold, isObjection: boolean): boolean {
-  return isObjection ? name === "quorum" : name === "approval" || (name === "quorum" && base === "CAST");
+function isFromZero({ name }: Threshold, isObjection: boolean): boolean {
+  return name === (isObjection ? "quorum" : "approval");
 }
 
-/** A line with its name: the quorum below the bar, the majority above it. */
-function Mark({ mark, at, isObjection }: { mark: Threshold; at: number; isObjection: boolean }) {
-  const isAbove = mark.name !== "quorum";
-  const isLate = at > 0.5;
+/** A line with its name above the bar. */
+function Mark({ mark, at, top }: { mark: Threshold; at: number; top: number }) {
   return (
-    <g class={`mark ${mark.name}`}>
-      <line x1={across(at)} x2={across(at)} y1={isAbove ? TOP - 6 : TOP} y2={TOP + HEIGHT + (isAbove ? 0 : 6)} />
-      <text x={across(at)} y={isAbove ? TOP - 10 : ALL - 4} text-anchor={isLate ? "end" : "start"}>
-        {text(isObjection ? "mark.objection" : isAbove ? "mark.approval" : "mark.quorum")}
+    <g class="mark">
+      <line x1={across(at)} x2={across(at)} y1={top - 6} y2={top + HEIGHT} />
+      <text x={across(at)} y={top - 10} text-anchor={at > 0.5 ? "end" : "start"}>
+        {text(mark.name === "quorum" ? "mark.objection" : "mark.approval")}
       </text>
     </g>
+  );
+}
+
+/** How much of the quorum is reached. The list below the picture has the numbers. */
+function Quorum({ measured, needed, comparison, holds }: Threshold) {
+  const least = comparison === "GT" ? needed + 1n : needed;
+  return (
+    <div class="quorum" aria-hidden="true">
+      <span class="quiet small">{text("mark.quorum")}</span>
+      <Progress
+        label={text("mark.quorum")}
+        part={holds ? least : measured.top / measured.bottom}
+        whole={least}
+        tone={holds ? "primary" : "quiet"}
+      />
+    </div>
   );
 }

@@ -2,27 +2,32 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Result } from "../../count/ballots";
 import { Ratio } from "../../count/ratio";
 import { Icon } from "../../parts/picture/icon";
-import { formatNumber } from "../../words/numbers";
+import { formatter } from "../../words/formats";
 import { words } from "../../words/words";
 import { formatScore } from "../numbers";
 import { type Flow, flowsOf, type Lane } from "./flows";
-import { isMirrored } from "./side";
+import { isMirrored, textScale } from "./side";
 
 const text = words<typeof import("../../words/result.en.json")>("result");
 
-const HEAD = 26;
-const NAME = 34;
 const BLOCK = 16;
-/** Room for the number beside a block. */
-const NUMBER = 72;
-const STEP = 92;
 const HEIGHT = 250;
+/** Room for text of the usual size: above the lanes, below a block, and for two lines of a name. */
+const [HEAD, CAPTION, NAME] = [26, 28, 36];
+/** The least width of the names, of the last column, and of each other one. */
+const [NAMES, LAST, STEP] = [92, 68, 76];
 
-/** A column for each round. Bands show where the votes of an option went that left, or had more than it needed. */
+/**
+ * A column for each round. Bands show where the votes of an option went that left, or had more than it needed. Names have a
+ * column of their own and numbers stand below their blocks, so that bands and dashed lines keep clear of them.
+ */
 export function Rounds({ result }: { result: Result }) {
   const { rounds = [], scores, quota } = result;
   const place = useRef<HTMLElement>(null);
-  const width = Math.max(useWidth(place), BLOCK + NUMBER + STEP * (rounds.length - 1));
+  const room = useWidth(place);
+  const unit = textScale();
+  const names = Math.max(NAMES * unit, Math.floor(room / 4));
+  const width = Math.max(room - names, (LAST + STEP * (rounds.length - 1)) * unit);
   const { lanes, flows } = flowsOf(rounds, scores.length);
   const goal = quota ? Ratio.parse(quota) : half(rounds.at(-1)?.continuing ?? "0");
   const line = goal.toNumber();
@@ -32,12 +37,12 @@ export function Rounds({ result }: { result: Result }) {
     return choices.length === 1 && most > line / 2 ? Math.max(most, line) : most;
   });
   const scale = HEIGHT / highest.reduce((all, one) => all + one, 0 || 1e-9);
-  let below = HEAD;
+  let below = HEAD * unit;
   const bases = highest.map((most) => {
-    below += NAME + Math.max(3, most * scale);
-    return below;
+    below += Math.max((NAME - CAPTION / 2) * unit, most * scale) + CAPTION * unit;
+    return below - CAPTION * unit;
   });
-  const step = (width - BLOCK - NUMBER) / Math.max(1, rounds.length - 1);
+  const step = (width - LAST * unit) / Math.max(1, rounds.length - 1);
   const at = (round: number) => round * step;
   const mirrored = isMirrored();
   const side = (x: number) => (mirrored ? width - x : x);
@@ -45,7 +50,16 @@ export function Rounds({ result }: { result: Result }) {
     <figure class="rounds">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what is wider than the window is scrolled by keyboard too */}
       <section class="scroll" ref={place} tabIndex={0} aria-label={text("picture.rounds")}>
-        <svg width={width} height={below + 8} aria-hidden="true">
+        <svg class={names < room / 2 ? "names sticky" : "names"} width={names} height={below} aria-hidden="true">
+          {lanes.map((lane, i) => (
+            <foreignObject key={i} y={(bases[i] ?? 0) - (NAME - CAPTION / 2) * unit} width={names} height={NAME * unit}>
+              <p class="name" dir="auto">
+                {nameOf(lane, result)}
+              </p>
+            </foreignObject>
+          ))}
+        </svg>
+        <svg width={width} height={below} aria-hidden="true">
           <g transform={mirrored ? `translate(${width} 0) scale(-1 1)` : undefined}>
             {flows.map((flow, i) => (
               <path key={i} class={classOf(lanes, flow.from)} d={bandOf(flow, { flows, bases, scale, at, lanes })} />
@@ -79,29 +93,22 @@ export function Rounds({ result }: { result: Result }) {
             )}
           </g>
           {rounds.map((_, round) => (
-            <text key={round} class="round" x={side(at(round))} y="14">
+            <text key={round} class="round" x={side(at(round))} y={14 * unit}>
               {text("round", { round: round + 1 })}
             </text>
-          ))}
-          {lanes.map((lane, i) => (
-            <Names
-              key={i}
-              lane={lane}
-              top={(bases[i] ?? 0) - (highest[i] ?? 0) * scale}
-              x={side(0)}
-              {...{ result, width }}
-            />
           ))}
           {lanes.map((lane, i) =>
             lane.weights.map((weight, round) => {
               const mark = markOf(lane, round);
-              const x = at(round) + BLOCK + 5;
-              const y = (bases[i] ?? 0) - 2;
+              const x = at(round);
+              const y = (bases[i] ?? 0) + 16 * unit;
               return weight > 0 ? (
                 <g key={`${i}-${round}`} class="number">
-                  {mark && <path class="sign-mark" d={MARKS[mark]} transform={`translate(${side(x + 6)} ${y - 5})`} />}
+                  {mark && (
+                    <path class="sign-mark" d={MARKS[mark]} transform={`translate(${side(x + 6)} ${y - 5 * unit})`} />
+                  )}
                   <text x={side(x + (mark ? 16 : 0))} y={y}>
-                    {formatNumber(weight.toFixed(weight % 1 === 0 ? 0 : 1))}
+                    {formatWeight(weight)}
                   </text>
                 </g>
               ) : null;
@@ -116,20 +123,18 @@ export function Rounds({ result }: { result: Result }) {
   );
 }
 
-function Names({ lane, top, x, result, width }: { lane: Lane; top: number; x: number; result: Result; width: number }) {
-  const [first = 0] = lane.choices;
-  const name =
-    lane.choices.length === 0
-      ? text("inactive")
-      : lane.choices.length > 1
-        ? text("others", { count: lane.choices.length })
-        : (result.scores[first - 1]?.label ?? "");
-  const room = Math.floor(width / 8);
-  return (
-    <text class="name" x={x} y={top - 7}>
-      {name.length > room ? `${name.slice(0, room - 1)}…` : name}
-    </text>
-  );
+function nameOf({ choices }: Lane, { scores }: Result): string {
+  const [first = 0] = choices;
+  if (choices.length === 1) {
+    return scores[first - 1]?.label ?? "";
+  }
+  return choices.length === 0 ? text("inactive") : text("others", { count: choices.length });
+}
+
+/** Short enough for its column. The table below the picture has the exact number. */
+function formatWeight(weight: number): string {
+  const notation = weight < 1e5 ? "standard" : weight < 1e15 ? "compact" : "scientific";
+  return formatter("NumberFormat", { notation, maximumFractionDigits: 1 }).format(weight);
 }
 
 /** Drawn around their middle. */

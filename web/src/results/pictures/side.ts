@@ -12,3 +12,8 @@ export function across(start: number, width = 0): string {
 export function percent(part: number): string {
   return `${(part * 100).toFixed(3)}%`;
 }
+
+/** How much larger than usual the reader's text is. Pictures give their labels that much more room. */
+export function textScale(): number {
+  return Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
+}
