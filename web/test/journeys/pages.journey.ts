@@ -1,4 +1,4 @@
-// Opens every route of main.tsx, so that no page is without a check of its accessibility.
+// Opens every route of main.tsx, so that no page is without a check of its accessibility and its layout.
 import { describe, expect, it } from "vitest";
 import notFound from "../../src/words/not-found.de.json";
 import { pagePaths } from "../../tools/sources.mjs";
@@ -7,6 +7,7 @@ import { complete } from "../mock/proposal-examples.mjs";
 import { BRAND, branded } from "./branded";
 import { DEV_SITE } from "./build";
 import { expectAccessible, journey } from "./journey";
+import { flawsOfLargeText, giveHugeWeights, mixedButtons } from "./layout";
 
 /** German has the longest words. */
 const VISIT = { as: "ada", locale: "de", viewport: { width: 320, height: 640 } };
@@ -27,25 +28,44 @@ async function headingOf(page) {
   return page.getByRole("heading", { level: 1 }).first().textContent();
 }
 
+/** The app draws the page anew, and reads its data again. */
+async function switchToArabic(page) {
+  const pending = new Set();
+  page.on("request", (request) => request.url().endsWith("/stream") || pending.add(request));
+  page.on("requestfinished", (request) => pending.delete(request));
+  page.on("requestfailed", (request) => pending.delete(request));
+  await page.locator(".header button[lang=ar]").dispatchEvent("click");
+  await page.locator("html[lang=ar] h1").first().waitFor();
+  await expect.poll(() => pending.size, { interval: 20 }).toBe(0);
+}
+
 describe("on the smallest phone", () => {
   const { open, mock } = journey();
 
-  it.each(pagePaths().filter((path) => !FOR_DEVELOPERS.includes(path)))("%s is accessible", async (path) => {
-    const { data } = mock();
-    const times = { startsAt: null, endsAt: data.at(200), publishedAt: null };
-    data.proposals.push(complete({ ...DRAFT, ...times, state: "DRAFT", rules: null }, data.at));
-    const address = EXAMPLES.reduce((filled, [place, example]) => filled.replace(place, example), path);
-    expect(address, "EXAMPLES has a value for each parameter").not.toContain(":");
+  it.each(pagePaths().filter((path) => !FOR_DEVELOPERS.includes(path)))(
+    "%s is accessible and bears large text",
+    async (path) => {
+      const { data } = mock();
+      giveHugeWeights(data);
+      const times = { startsAt: null, endsAt: data.at(200), publishedAt: null };
+      data.proposals.push(complete({ ...DRAFT, ...times, state: "DRAFT", rules: null }, data.at));
+      const address = EXAMPLES.reduce((filled, [place, example]) => filled.replace(place, example), path);
+      expect(address, "EXAMPLES has a value for each parameter").not.toContain(":");
 
-    const page = await open(address, { ...VISIT, before: withLegalTexts });
+      const page = await open(address, { ...VISIT, before: withLegalTexts });
 
-    expect((await headingOf(page)) === notFound.title, "the page says that there is nothing").toBe(
-      path === "/not-found",
-    );
-    expect(new URL(page.url()).pathname).toBe(address);
-    expect(await page.locator(".notice.danger[role=alert]").allTextContents()).toEqual([]);
-    await expectAccessible(page);
-  });
+      expect((await headingOf(page)) === notFound.title, "the page says that there is nothing").toBe(
+        path === "/not-found",
+      );
+      expect(new URL(page.url()).pathname).toBe(address);
+      expect(await page.locator(".notice.danger[role=alert]").allTextContents()).toEqual([]);
+      await expectAccessible(page);
+      expect.soft(await mixedButtons(page), "buttons of different sizes").toEqual([]);
+      expect.soft(await flawsOfLargeText(page), "large text in German").toEqual([]);
+      await switchToArabic(page);
+      expect.soft(await flawsOfLargeText(page), "large text in Arabic").toEqual([]);
+    },
+  );
 });
 
 describe("for developers", () => {
