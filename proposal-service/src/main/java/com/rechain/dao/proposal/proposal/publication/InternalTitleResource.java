@@ -31,7 +31,7 @@ public class InternalTitleResource {
     public record Titles(Map<UUID, String> titles, Map<UUID, UUID> authors) {
         public Titles {
             titles = Map.copyOf(titles);
-authors = Map.copyOf(authors);
+            authors = Map.copyOf(authors);
         }
     }
 
@@ -39,6 +39,8 @@ authors = Map.copyOf(authors);
     @Operation(hidden = true)
     public Titles titles(@QueryParam("id") @Size(min = 1, max = 100) List<String> ids) {
         List<Heading> found = publications.headings(ids.stream().map(UUID::fromString).toList());
-return new Titles(found.stream().collect(Collectors.toMap(Heading::id, Heading::title)), found.stream().collect(Collectors.toMap(Heading::id, Heading::authorId)));
+        return new Titles(
+                found.stream().collect(Collectors.toMap(Heading::id, Heading::title)),
+                found.stream().collect(Collectors.toMap(Heading::id, Heading::authorId)));
     }
 }

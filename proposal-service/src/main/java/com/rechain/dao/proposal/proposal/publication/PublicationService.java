@@ -39,7 +39,15 @@ public class PublicationService {
     /** The headings of those of the proposals that are published. */
     List<Heading> headings(List<UUID> ids) {
         return primary.call(connection ->
-                Sql.of(TITLES).add(Sql.marks(ids.size()), ids.toArray()).list(connection, row -> new Heading(Columns.id(row, 1), row.getString(2), Columns.id(row, 3))));
+                Sql.of(TITLES)
+                        .add(Sql.marks(ids.size()), ids.toArray())
+                        .list(
+                                connection,
+                                row ->
+                                        new Heading(
+                                                Columns.id(row, 1),
+                                                row.getString(2),
+                                                Columns.id(row, 3))));
     }
 
     private static boolean isUndecided(ProposalRow row) {

@@ -107,7 +107,7 @@ class PublicationIT {
                 .then()
                 .statusCode(200)
                 .body("titles.keySet()", contains(published.toString()))
-.body("authors.values()", contains(author.toString()));
+                .body("authors.values()", contains(author.toString()));
     }
 
     private Response publication(UUID id) {
