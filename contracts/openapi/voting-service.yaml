@@ -1402,6 +1402,78 @@ components:
       type: string
       format: uuid
       pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    VoteStanding:
+      type: object
+      required:
+      - ballots
+      - voters
+      - quorum
+      - leading
+      - winners
+      properties:
+        ballots:
+          type: integer
+          format: int64
+        voters:
+          type: integer
+          format: int64
+          description: The size of the electorate
+        quorum:
+          $ref: "#/components/schemas/Bar"
+        leading:
+          type:
+          - string
+          - "null"
+          description: "The label of the option with the highest score, if there is\
+            \ one"
+        winners:
+          type: array
+          items:
+            type: string
+          description: The labels of the options that won; empty until the result
+            is certified
+    VoteSummary:
+      type: object
+      required:
+      - proposalId
+      - authorId
+      - state
+      - voted
+      - hidden
+      - standing
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        authorId:
+          description: Null if it cannot be found at the moment
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        state:
+          $ref: "#/components/schemas/VoteState"
+        voted:
+          type: boolean
+          description: Whether you have a ballot; false without an access token
+        hidden:
+          type: boolean
+          description: Whether the rules hide the tally at the moment
+        standing:
+          description: "Null before the vote opens, while it is hidden, and if it\
+            \ was canceled"
+          anyOf:
+          - $ref: "#/components/schemas/VoteStanding"
+            type: object
+          - type: "null"
+    VoteSummaryList:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/VoteSummary"
     VoterView:
       type: object
       required:
@@ -4054,6 +4126,59 @@ paths:
                 $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
+  /api/v1/vote-summaries:
+    get:
+      summary: "How several votes stand, for a list"
+      description: "In the order of the ids. Proposals that are unknown, not published,\
+        \ or in a private space of others are left out."
+      operationId: voteSummaries
+      tags:
+      - votes
+      parameters:
+      - description: "The id of a proposal. Repeat the parameter for each, up to 50\
+          \ times"
+        required: true
+        name: id
+        in: query
+        schema:
+          type: array
+          items:
+            type: string
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The summaries
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoteSummaryList"
+        "304":
+          description: "Unchanged: If-None-Match has its ETag"
+        "400":
+          description: "malformed-request: no id, more than 50, or one that is not\
+            \ valid"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
 info:
   title: "REChain DAO: votes"
   version: "1"

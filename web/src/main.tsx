@@ -116,6 +116,7 @@ const routes: Route[] = [
     load: () => import("./pages/new-space"),
     words: ["access", "account", "new-space", "rules"],
   },
+  { path: "/status", load: () => import("./pages/status"), words: ["status"] },
   { path: "/stop-mails", load: () => import("./pages/stop-mails"), words: ["link", "notification-settings"] },
   { path: "/terms", load: () => import("./pages/terms"), words: ["legal", "not-found"] },
   { path: "/u/:handle", load: () => import("./pages/person"), words: ["person", "roles"] },

@@ -320,6 +320,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/vote-summaries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How several votes stand, for a list
+         * @description In the order of the ids. Proposals that are unknown, not published, or in a private space of others are left out.
+         */
+        get: operations["voteSummaries"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -956,11 +976,40 @@ export interface components {
             /** @description The weight of the voter's ballot now; while the vote is hidden, the weight at the start */
             weight: components["schemas"]["WholeNumber"];
         };
+        VoteStanding: {
+            /** Format: int64 */
+            ballots: number;
+            /** @description The label of the option with the highest score, if there is one */
+            leading: string | null;
+            quorum: components["schemas"]["Bar"];
+            /**
+             * Format: int64
+             * @description The size of the electorate
+             */
+            voters: number;
+            /** @description The labels of the options that won; empty until the result is certified */
+            winners: string[];
+        };
         /**
          * @description Where the vote stands, or its outcome once that is certified. HELD is a recount that disagreed.
          * @enum {string}
          */
         VoteState: "PENDING" | "ACTIVE" | "TALLYING" | "HELD" | "CANCELED" | "SUCCEEDED" | "DEFEATED" | "NO_QUORUM" | "TIED" | "VETOED" | "SURVEY_DONE";
+        VoteSummary: {
+            /** @description Null if it cannot be found at the moment */
+            authorId: components["schemas"]["UUID"] | null;
+            /** @description Whether the rules hide the tally at the moment */
+            hidden: boolean;
+            proposalId: components["schemas"]["UUID"];
+            /** @description Null before the vote opens, while it is hidden, and if it was canceled */
+            standing: components["schemas"]["VoteStanding"] | null;
+            state: components["schemas"]["VoteState"];
+            /** @description Whether you have a ballot; false without an access token */
+            voted: boolean;
+        };
+        VoteSummaryList: {
+            items: components["schemas"]["VoteSummary"][];
+        };
         /**
          * @description A whole number, as a string because it may have more digits than a JSON number holds
          * @example 1250
@@ -1408,6 +1457,31 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PageMyVote"];
+                };
+            };
+        };
+    };
+    voteSummaries: {
+        parameters: {
+            query: {
+                /** @description The id of a proposal. Repeat the parameter for each, up to 50 times */
+                id: string[];
+            };
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The summaries */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VoteSummaryList"];
                 };
             };
         };

@@ -1,8 +1,8 @@
 import { useSpace } from "../../api/names";
 import type { Schemas } from "../../api/types";
 import { useGet } from "../../api/use";
+import { VoteCard } from "../../cards/vote-card";
 import { Empty } from "../../parts/list/empty";
-import { VoteCard } from "../../parts/list/vote-card";
 import { Show } from "../../parts/loading/loaded";
 import { Skeleton } from "../../parts/loading/skeleton";
 import { Page, Section } from "../../parts/page/page";

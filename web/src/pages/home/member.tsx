@@ -1,9 +1,9 @@
 import { useSpace } from "../../api/names";
 import type { Schemas } from "../../api/types";
 import { useGet, useList } from "../../api/use";
+import { VoteCard } from "../../cards/vote-card";
 import { Empty } from "../../parts/list/empty";
 import { List } from "../../parts/list/list";
-import { VoteCard } from "../../parts/list/vote-card";
 import { later } from "../../parts/loading/later";
 import { Show } from "../../parts/loading/loaded";
 import { Skeleton } from "../../parts/loading/skeleton";

@@ -243,6 +243,7 @@ export const CALLS = {
     [`PUT ${TREES}/ballot`, 409, { body: { choice: 2 } }],
     [`GET ${QUAY}/ballot`, 200],
     ["GET /users/me/votes", 200],
+    [`GET /vote-summaries?id=${QUAY_ID}`, 200],
     [`GET ${QUAY}/tally`, 200],
     [`GET ${QUAY}/tally`, 304, { headers: "etag" }],
     [`GET ${QUAY}/stream`, 200],

@@ -85,6 +85,7 @@ public final class PublicRoutes {
                         readOnly("/api/v1/users/me/ineligible-votes", VOTING),
                         readOnly("/api/v1/users/me/pending-votes", VOTING),
                         readOnly("/api/v1/users/me/votes", VOTING),
+                        readOnly("/api/v1/vote-summaries", VOTING),
                         plain("/api/v1/notifications/**", NOTIFICATION).unshared(),
                         plain("/api/v1/spaces/*/webhooks/**", NOTIFICATION),
                         plain("/api/v1/proposals/*/turnout/**", NOTIFICATION).unshared(),

@@ -46,6 +46,7 @@ class RouteTableTest {
         "/api/v1/proposals/1/ballot/preview, /api/v1/proposals/*/ballot/**",
         "/api/v1/proposals/1/ballots?cursor=a/b, /api/v1/proposals/*/ballots/**",
         "/api/v1/proposals/1/ballotsx, /api/v1/proposals/**",
+        "/api/v1/vote-summaries?id=1&id=2, /api/v1/vote-summaries",
         "/api/v1/proposals/1/tally, /api/v1/proposals/*/tally",
         "/api/v1/proposals/1/result?explain=true, /api/v1/proposals/*/result",
         "/api/v1/proposals/1/ballots/export, /api/v1/proposals/*/ballots/export/**",
