@@ -122,8 +122,7 @@ final class Decision {
         String link =
                 letters.await(person.address(), Words.VOTE_OPENED.in(language))
                         .link(Words.UNSUBSCRIBE_LINK.in(language));
-        new MailedPage(link).unsubscribeFromAll()
-                .orFail();
+        new MailedPage(link).unsubscribeFromAll().orFail();
     }
 
     private String read(String field) {

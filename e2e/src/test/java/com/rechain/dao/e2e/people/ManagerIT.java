@@ -115,8 +115,7 @@ class ManagerIT {
     private SignedIn accept(Person person, SignedIn account) {
         Language language = person.language();
         String link = Words.INVITATION_LINK.in(language);
-        new MailedPage(letters.await(person.address(), link).link(link)).press(Map.of())
-                .orFail();
+        new MailedPage(letters.await(person.address(), link).link(link)).press(Map.of()).orFail();
         return account;
     }
 

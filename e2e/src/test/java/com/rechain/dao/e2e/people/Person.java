@@ -52,12 +52,17 @@ record Person(String name, String handle, int weight, Language language) impleme
 
     /** Creates an account on the page of an invitation, which also accepts it, and signs in. */
     SignedIn joins(String link) {
-        new MailedPage(link).press(
+        new MailedPage(link)
+                .press(
                         Map.of(
-                                "displayName", name,
-                                "handle", handle,
- "locale", language.tag(),
- "password", Community.PASSWORD))
+                                "displayName",
+                                name,
+                                "handle",
+                                handle,
+                                "locale",
+                                language.tag(),
+                                "password",
+                                Community.PASSWORD))
                 .orFail();
         return signsIn();
     }
@@ -82,8 +87,7 @@ record Person(String name, String handle, int weight, Language language) impleme
                                 language.tag()))
                 .orFail();
         String confirm = Words.CONFIRM_LINK.in(language);
-        new MailedPage(letters.await(address(), confirm).link(confirm)).press(Map.of())
-                .orFail();
+        new MailedPage(letters.await(address(), confirm).link(confirm)).press(Map.of()).orFail();
         return signsIn();
     }
 

@@ -43,7 +43,7 @@ public final class PublicRoutes {
                         plain("/api/v1/operator/**", USER),
                         plain("/api/v1/links/*", USER).unshared(),
                         plain("/api/v1/ballot-links", USER).with(Priority.VOTE).unshared(),
-// Links in mails and open invitations, which lead to the web app.
+                        // Links in mails and open invitations, which lead to the web app.
                         plain("/links/*", USER).unshared(),
                         plain("/invitation-links/*", USER).unshared(),
                         // Where the sign-in provider sends people back to.

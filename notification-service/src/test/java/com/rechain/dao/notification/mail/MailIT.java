@@ -132,7 +132,10 @@ class MailIT {
         assertThat(mail.getText()).contains("https://dao.example" + path);
 
         // Opening the page changes nothing.
-        RestAssured.given().accept("text/html").redirects().follow(false)
+        RestAssured.given()
+                .accept("text/html")
+                .redirects()
+                .follow(false)
                 .get(path)
                 .then()
                 .statusCode(303)
@@ -168,7 +171,8 @@ class MailIT {
         String path = url.replace("<https://dao.example", "").replace(">", "");
 
         RestAssured.given()
-                .contentType("application/json").body("{\"scope\":\"ALL\"}")
+                .contentType("application/json")
+                .body("{\"scope\":\"ALL\"}")
                 .post(Inbox.PATH + path)
                 .then()
                 .statusCode(200)

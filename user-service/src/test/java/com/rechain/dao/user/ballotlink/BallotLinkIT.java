@@ -82,7 +82,11 @@ class BallotLinkIT {
                 .body("expiresIn", equalTo(600));
         assertThat(opened.cookies()).isEmpty();
         for (String route :
-                List.of("users/me", "users/me/spaces", "auth/sessions", "spaces/" + ada.founds("PRIVATE"))) {
+                List.of(
+                        "users/me",
+                        "users/me/spaces",
+                        "auth/sessions",
+                        "spaces/" + ada.founds("PRIVATE"))) {
             holder(opened).get("/api/v1/" + route).then().statusCode(403);
         }
         holder(opened).post("/api/v1/spaces/{id}/leave", space).then().statusCode(403);

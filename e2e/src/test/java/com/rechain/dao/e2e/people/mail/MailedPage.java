@@ -1,9 +1,10 @@
 package com.rechain.dao.e2e.people.mail;
 
-import java.util.Map;
-import com.rechain.dao.e2e.support.Platform;
-import com.rechain.dao.devstack.client.Reply;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rechain.dao.devstack.client.Reply;
+import com.rechain.dao.e2e.support.Platform;
+import java.util.Map;
 
 /** The page that a link in a mail leads to. It sends the requests that the web app sends there. */
 public record MailedPage(String url) {
@@ -18,7 +19,10 @@ public record MailedPage(String url) {
     }
 
     public Reply unsubscribeFromAll() {
-        return Platform.anyone().post("/api/v1/notifications/unsubscribe/" + token("/stop-mails#"), Map.of("scope", "ALL"));
+        return Platform.anyone()
+                .post(
+                        "/api/v1/notifications/unsubscribe/" + token("/stop-mails#"),
+                        Map.of("scope", "ALL"));
     }
 
     /** Follows the link as a browser does, to {@code page}. */

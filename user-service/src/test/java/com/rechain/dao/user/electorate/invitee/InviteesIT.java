@@ -91,7 +91,11 @@ class InviteesIT {
 
     @Test
     void whereJoiningGivesNoWeightOnlyAnInvitationWithOneCounts() {
-        owner.sends(Map.of("joinWithoutWeight", true)).header("If-Match", "*").patch("/api/v1/spaces/{id}", space).then().statusCode(200);
+        owner.sends(Map.of("joinWithoutWeight", true))
+                .header("If-Match", "*")
+                .patch("/api/v1/spaces/{id}", space)
+                .then()
+                .statusCode(200);
         invite(Map.of("email", anAddress()));
         invite(Map.of("email", anAddress(), "weight", "250"));
 
