@@ -22,7 +22,7 @@ describe("settings", () => {
     await expectAccessible(page);
     await page.getByRole("button", { name: "Save" }).click();
 
-    await page.getByRole("button", { name: "Ada O.: dein Menü" }).waitFor();
+    await page.getByRole("button", { name: "Ada O.: Ihr Menü" }).waitFor();
     const ada = mock().data.people.find(({ handle }) => handle === "ada");
     expect(ada).toMatchObject({ displayName: "Ada O.", locale: "de", timeZone: "Europe/Lisbon" });
     await page.getByLabel("Dunkel").check();

@@ -61,6 +61,13 @@ describe.each(areas)("the words of %s", (area) => {
   });
 });
 
+it('addresses people as "Sie" in German', () => {
+  const informal = /(?<!\p{L})(du|dich|dir|dein(e[mnrs]?|s)?|euch|euer|eure[mnrs]?)(?!\p{L})/iu;
+  const texts = areas.flatMap((area) => Object.values(read(area, "de")).flatMap(forms));
+
+  expect(texts.filter((text) => informal.test(text))).toEqual([]);
+});
+
 it.each(CONTRACT_NAMES)("explains every error that %s can answer to people", (contract) => {
   /** Only programs that make mistakes see these. */
   const technical =

@@ -63,7 +63,7 @@ class MailIT {
         Mail mail = onlyMailTo(address);
         assertThat(mail.getSubject()).isEqualTo("Einladung: Hafen & <i>Co");
         assertThat(mail.getText())
-                .contains("Guten Tag Ada,", "Olga lädt dich ein", "Komm <b>an Bord");
+                .contains("Guten Tag Ada,", "Olga lädt Sie ein", "Komm <b>an Bord");
         assertThat(mail.getHtml())
                 .contains("lang=\"de\" dir=\"ltr\"", "Komm &lt;b&gt;an Bord", "width=device-width")
                 .doesNotContain("<b>an Bord", "<i>Co", "<script");
@@ -106,7 +106,7 @@ class MailIT {
         events.refused(space, ada, owner);
 
         assertThat(onlyMailTo(address).getSubject())
-                .isEqualTo("Deine Beitrittsanfrage wurde abgelehnt: Hafen & <i>Co");
+                .isEqualTo("Ihre Beitrittsanfrage wurde abgelehnt: Hafen & <i>Co");
     }
 
     @Test

@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PhrasesTest {
     private static final Pattern PLACE = Pattern.compile("\\{\\w+}");
+    private static final Pattern INFORMAL =
+            Pattern.compile("(?iU)\\b(du|dich|dir|dein(e[mnrs]?|s)?|euch|euer|eure[mnrs]?)\\b");
 
     private final Phrases phrases = new Phrases();
 
@@ -38,6 +40,15 @@ class PhrasesTest {
     @EnumSource
     void everyKindHasAName(NotificationKind kind) {
         assertThat(phrases.has("kind." + kind)).isTrue();
+    }
+
+    @Test
+    void germanAddressesPeopleAsSie() {
+        Properties texts = phrases.of(Language.DE);
+
+        for (String key : texts.stringPropertyNames()) {
+            assertThat(texts.getProperty(key)).as(key).doesNotContainPattern(INFORMAL);
+        }
     }
 
     @Test

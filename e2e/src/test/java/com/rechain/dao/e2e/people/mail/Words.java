@@ -7,7 +7,7 @@ public enum Words {
     VOTE_OPENED("Jetzt abstimmen", "Votez maintenant"),
     VOTE_LINK("Jetzt abstimmen", "Voter maintenant"),
     RESULT_LINK("Ergebnis ansehen", "Voir le résultat"),
-    VOTE_ENDS_SOON("Du hast noch nicht abgestimmt", "Vous n’avez pas encore voté"),
+    VOTE_ENDS_SOON("Sie haben noch nicht abgestimmt", "Vous n’avez pas encore voté"),
     ACCEPTED("Angenommen", "Acceptée"),
     UNSUBSCRIBE_LINK("Abbestellen", "Se désabonner");
 
