@@ -19,8 +19,6 @@ import "./notes";
 import "./parts/file/file-access";
 import "./parts/file/save-file";
 import "./parts/form/drafts";
-import "./parts/form/field";
-import "./parts/form/form-button";
 import "./parts/form/press";
 import "./parts/list/done";
 import "./parts/list/empty";

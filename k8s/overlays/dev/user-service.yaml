@@ -125,6 +125,7 @@ spec:
                 secretKeyRef: {name: "dao-trial", key: "key-encryption"}
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
+            - {name: DAO_LOGIN_BY_MAIL, value: "true"}
             - {name: DAO_SESSIONS_SECURE_COOKIE, value: "false"}
           livenessProbe:
             httpGet: {path: /q/health/live, port: management}

@@ -189,6 +189,7 @@ spec:
             - {name: DAO_OTEL_ENDPOINT, value: "http://otel-collector.monitoring:4318"}
             - {name: DAO_OTEL_SAMPLE_RATIO, value: "0.05"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
+            - {name: DAO_LOGIN_BY_MAIL, value: "true"}
             - {name: DAO_SESSIONS_SECURE_COOKIE, value: "true"}
           livenessProbe:
             httpGet: {path: /q/health/live, port: management}

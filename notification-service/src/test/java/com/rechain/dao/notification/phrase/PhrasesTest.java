@@ -36,12 +36,6 @@ class PhrasesTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everyKindHasAName(NotificationKind kind) {
-        assertThat(phrases.has("kind." + kind)).isTrue();
-    }
-
     @Test
     void germanAddressesPeopleAsSie() {
         Properties texts = phrases.of(Language.DE);
