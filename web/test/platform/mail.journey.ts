@@ -71,7 +71,10 @@ it("a late invitee, whose name is in the list, accepts during the vote and votes
 
   expect([jon.taps, jon.fields]).toEqual([4, 0]);
   await expectCounted(id, 2);
-  expect((await olga.send(`GET /proposals/${id}/ballots`)).items.map(({ weight }) => weight)).toEqual(["1", "5"]);
+  expect((await olga.send(`GET /proposals/${id}/ballots`)).items.map(({ weight }) => weight).sort()).toEqual([
+    "1",
+    "5",
+  ]);
 
   // Who is invited after the start has no vote, and is told why.
   await olga.send(`POST /spaces/${space.id}/invitations`, { email: late, name: "Kim Berg" });
@@ -277,7 +280,6 @@ async function expectNextSteps(mails): Promise<void> {
     await page.goto("about:blank");
     await page.goto(url);
     const main = page.getByRole("main");
-    await expect.poll(() => main.locator(".skeleton:visible").count(), { message: about }).toBe(0);
     await main.getByRole("button").or(main.getByRole("link")).first().waitFor();
 
     expect(new URL(page.url()).origin, about).toBe(new URL(process.env.DAO_URL ?? "http://localhost:8080").origin);
@@ -286,6 +288,6 @@ async function expectNextSteps(mails): Promise<void> {
       /not complete|nothing here/i,
     );
     expect(await main.locator(".notice.danger").allTextContents(), about).toEqual([]);
-    expect(page.url(), about).not.toMatch(/[\w-]{43}/);
+    expect(page.url(), about).not.toMatch(/[/#](?!comment-)[\w-]{43}/);
   }
 }

@@ -1,7 +1,7 @@
 // What journeys need that begin in a mailbox: the mails of `./dao up`, a phone that counts taps, and an organizer.
 import { createHmac } from "node:crypto";
 import type { Locator, Page } from "playwright-core";
-import { expect } from "vitest";
+import { expect, vi } from "vitest";
 import { PASSWORD } from "../journeys/journey";
 
 const CATCHER = "http://127.0.0.1:8190";
@@ -15,9 +15,12 @@ export async function mailsTo(address: string) {
 
 /** The newest mail with this subject. notification-service starts last, and may still be starting. */
 export async function mailTo(address: string, subject: string | RegExp) {
-  const find = async () => (await mailsTo(address)).find((mail) => mail.subject.match(subject));
-  await expect.poll(find, { timeout: 240_000, interval: 300, message: `a mail "${subject}"` }).toBeDefined();
-  return find();
+  const find = async () => {
+    const mail = (await mailsTo(address)).find((one) => one.subject.match(subject));
+    expect(mail, `a mail "${subject}" to ${address}`).toBeDefined();
+    return mail;
+  };
+  return vi.waitFor(find, { timeout: 240_000, interval: 300 });
 }
 
 /** Where a mail is shown as its reader sees it. */
@@ -94,8 +97,8 @@ export async function registered(displayName: string) {
 export async function founded(owner, members = []) {
   const space = await owner.send("POST /spaces", { slug: newHandle("rowers"), name: "Rowers", visibility: "PRIVATE" });
   for (const member of members) {
-    await owner.send(`POST /spaces/${space.id}/invitations`, { handle: member.handle });
-    await member.send(`POST /spaces/${space.id}/join`);
+    const { id } = await owner.send(`POST /spaces/${space.id}/invitations`, { handle: member.handle });
+    await member.send(`POST /users/me/invitations/${id}/accept`);
   }
   return space;
 }
