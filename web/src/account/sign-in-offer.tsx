@@ -35,7 +35,7 @@ export default function SignInOffer({ who, onEnd }: { who: Account; onEnd(): voi
     return codes.length > 0 ? <Codes codes={codes} handle={who.handle} onClose={() => setCodes([])} /> : null;
   }
   return (
-    <section class="card stack" aria-label={text("offer")}>
+    <section class="card stack sign-in-offer" aria-label={text("offer")}>
       <p>
         <strong>{text("offer")}</strong>
       </p>

@@ -43,7 +43,7 @@ function OpenBallot({ proposalId, token }: Schemas["BallotLinkRequest"]) {
       if (isShown && cause instanceof Problem && cause.status < 500 && !cause.isPassing) {
         isShown = false;
         if (account.value === null) {
-          toast(text(cause.more["state"] === "EXPIRED" ? "ballot.over" : "ballot.sign-in"));
+          toast(text(cause.more["state"] === "EXPIRED" ? "ballot.over" : "ballot.sign-in"), "danger");
         }
         void toProposal();
       }

@@ -1,5 +1,7 @@
 import "../common";
+import { useEffect, useRef } from "preact/hooks";
 import { OwnPage } from "../account/own-page";
+import { useSpace } from "../api/names";
 import { Problem } from "../api/problem";
 import type { Schemas } from "../api/types";
 import { useGet, useList } from "../api/use";
@@ -45,7 +47,8 @@ function Turnout({ id }: { id: string }) {
                   <Reminder id={id} turnout={data} onChange={turnout.again} />
                 </div>
               </Section>
-              <MissingVoters id={id} />
+              {proposal?.rules?.inviteesEligible && <Invitees spaceId={proposal.spaceId} />}
+              <MissingVoters id={id} ballots={data.ballots} />
             </>
           )}
         </Show>
@@ -67,8 +70,29 @@ function Numbers({ of: { voters, ballots, totalWeight, castWeight } }: { of: Sch
   );
 }
 
-function MissingVoters({ id }: { id: string }) {
+/** A reminder does not reach people who have not joined yet. Their invitation does. */
+function Invitees({ spaceId }: { spaceId: string }) {
+  const slug = useSpace(spaceId)?.slug;
+  const count = useGet("/api/v1/spaces/{idOrSlug}/electorate", { path: { idOrSlug: spaceId } }).data?.invitees ?? 0;
+  return count > 0 && slug ? (
+    <Notice icon="people">
+      <p>{text("invitees", { count })}</p>
+      <p>
+        <a href={`/s/${slug}/settings/invitations`}>{text("invitees.remind")}</a>
+      </p>
+    </Notice>
+  ) : null;
+}
+
+function MissingVoters({ id, ballots }: { id: string; ballots: number }) {
   const voters = useList("/api/v1/proposals/{id}/turnout/missing-voters", { path: { id }, query: { limit: 100 } });
+  const seen = useRef(ballots);
+  useEffect(() => {
+    if (seen.current !== ballots) {
+      seen.current = ballots;
+      voters.again();
+    }
+  }, [ballots, voters.again]);
   return (
     <Section title={text("missing")}>
       <p class="quiet small before-list">{text("missing.hint")}</p>

@@ -96,17 +96,15 @@ function Password({ onSecondStep, onMail }: { onSecondStep(step: SecondStep): vo
             typed.current = currentTarget.value;
           }}
         />
-        {hasMail && (
-          <p>
-            <Press kind="wide" onPress={byMail}>
-              {text("mail")}
-            </Press>
-          </p>
-        )}
         <Field name="password" label={text("password")} type="password" autocomplete="current-password" required />
       </Form>
       <div class="or">{text("or")}</div>
       <div class="stack">
+        {hasMail && (
+          <Press kind="wide" onPress={byMail}>
+            {text("mail")}
+          </Press>
+        )}
         {hasPasskeys() && <Passkey ask={signInByPasskey} />}
         <Provider />
       </div>

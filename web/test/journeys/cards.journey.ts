@@ -41,6 +41,13 @@ describe("a card", () => {
     expect(await card(page, QUAY).locator(".badge.open").textContent()).toBe("Open");
   });
 
+  it("measures a quorum in whole people", async () => {
+    vote(QUAY, [1, 0, 0], { quorum: { base: "TURNOUT", numerator: "1", denominator: "40", comparison: "GE" } });
+    const page = await open("/s/harbour");
+
+    await expect.poll(async () => plain(await linesOf(page, QUAY))[1]).toBe("1 of 55 voted 50% of the quorum");
+  });
+
   it("tells nothing of a hidden tally", async () => {
     const mei = vote(QUAY, [0, 12, 0], { visibility: "HIDDEN_UNTIL_CLOSE" });
     const page = await open("/s/harbour");

@@ -125,7 +125,7 @@ it("the register page keeps name and address over a reload, but never a password
   await page.reload();
 
   await expect.poll(() => page.getByLabel("E-mail address").inputValue()).toBe("zoe@example.org");
-  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("herons");
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain("herons");
 });
 
 describe("the personal link to a ballot", () => {

@@ -82,10 +82,12 @@ describe("registering", () => {
     await page.getByText("This handle is taken.").waitFor();
     expect(await page.getByLabel("E-mail address").inputValue()).toBe("other@example.org");
 
-    await page.reload();
+    const next = await page.context().newPage();
+    await page.close({ runBeforeUnload: true });
+    await next.goto("/register");
 
-    await page.getByLabel("Handle").waitFor();
-    expect(await page.getByLabel("E-mail address").inputValue()).toBe("");
+    await next.getByLabel("Handle").waitFor();
+    expect(await next.getByLabel("E-mail address").inputValue()).toBe("");
   });
 
   it("sends a link for a forgotten password, from the dialog", async () => {

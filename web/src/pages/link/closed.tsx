@@ -31,6 +31,7 @@ export function WaitingLink({ problem, again }: { problem: Error | null; again()
 /** Says what has become of a link, and how to go on without it. */
 export function ClosedLink({ problem }: { problem: Problem | null }) {
   const { state, kind } = problem?.more ?? {};
+  const isGuest = useStore(account) === null;
   if (state === undefined) {
     return (
       <Page title={text("unknown")} lead={text("unknown.lead")} narrow>
@@ -40,7 +41,11 @@ export function ClosedLink({ problem }: { problem: Problem | null }) {
   }
   const title = state === "USED" ? "used" : "closed";
   return (
-    <Page title={text(title)} lead={text.find(`${title}.${kind}`) ?? text(`${title}.lead`)} narrow>
+    <Page
+      title={text(title)}
+      lead={((isGuest || title === "closed") && text.find(`${title}.${kind}`)) || text(`${title}.lead`)}
+      narrow
+    >
       <WaysOn />
       {kind === "RESET_PASSWORD" && (
         <p>

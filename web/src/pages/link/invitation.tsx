@@ -111,7 +111,7 @@ function Newcomer({ link, token, onSend, onFail, onJoined }: NewcomerProps) {
     </a>
   );
   return (
-    <Form action={text("join.do")} onSend={join} draft={`join/${link.subjectId}`} beside={signIn}>
+    <Form action={text("join.do")} onSend={join} draft={`tab/join/${link.subjectId}`} beside={signIn}>
       <Field
         name="displayName"
         label={text("name")}

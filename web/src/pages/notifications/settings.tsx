@@ -23,7 +23,7 @@ export default function NotificationSettings() {
 
 function Loaded() {
   const { etag, ...loaded } = useGet("/api/v1/notifications/preferences");
-  // Links in mails end mails of a kind, on a page of the server.
+  // Links in mails end mails of a kind, in another tab.
   useBack(loaded.again);
   return (
     <Show of={loaded} waiting={<Skeleton rows={6} />}>

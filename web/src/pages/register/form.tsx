@@ -49,7 +49,7 @@ export function RegisterForm({ create }: { create: Create }) {
     <div onInput={suggestHandle}>
       <Form
         action={text("send")}
-        draft="register"
+        draft="tab/register"
         onSend={(values) => create(() => register(values))}
         beside={<a href="#sign-in">{text("have-account")}</a>}
       >

@@ -115,7 +115,6 @@ function Mine({ proposal, userId, onReady, onCast }: Props & { userId: string })
       {ballot !== null && !isChanging ? (
         <Stored proposal={proposal} ballot={ballot} isNew={cast !== null} onChange={() => setChanging(true)}>
           {cast !== null && !hasOnlyLink && <NextVote after={id} />}
-          {cast !== null && !hasOnlyLink && <NewcomerOffer />}
         </Stored>
       ) : (
         <BallotForm
@@ -125,6 +124,7 @@ function Mine({ proposal, userId, onReady, onCast }: Props & { userId: string })
           onCancel={ballot === null ? null : () => setChanging(false)}
         />
       )}
+      {cast !== null && !isChanging && !hasOnlyLink && <NewcomerOffer />}
     </>
   );
 }

@@ -12,6 +12,9 @@ export function setDraftOwner(id: string | null): void {
 
 const nameOf = (place: string) => `draft/${owner}/${place}`;
 
+/** Places that begin with `tab/` are kept for this tab only, so that the next person at the device does not see them. */
+const storageOf = (name: string) => (name.includes("/tab/") ? sessionStorage : localStorage);
+
 /** What is written at the next pause, by name. */
 const waiting = new Map<string, () => unknown>();
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -19,7 +22,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 /** What was typed at `place` and never sent; null if there is nothing. */
 export function readDraft<T>(place: string): T | null {
   writeWaiting();
-  const text = localStorage.getItem(nameOf(place));
+  const text = storageOf(nameOf(place)).getItem(nameOf(place));
   return text === null ? null : JSON.parse(text);
 }
 
@@ -46,7 +49,7 @@ function writeWaiting(): void {
 
 function write(name: string, value: unknown): void {
   try {
-    localStorage.setItem(name, JSON.stringify(value));
+    storageOf(name).setItem(name, JSON.stringify(value));
   } catch {
     // The browser's storage is full or switched off. The page still has the text.
   }
@@ -55,7 +58,7 @@ function write(name: string, value: unknown): void {
 /** Removes a draft: only after the server has answered. */
 export function removeDraft(place: string): void {
   waiting.delete(nameOf(place));
-  localStorage.removeItem(nameOf(place));
+  storageOf(nameOf(place)).removeItem(nameOf(place));
 }
 
 /**

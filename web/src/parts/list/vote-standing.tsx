@@ -11,7 +11,7 @@ export interface Standing {
   ballots: number;
   voters: number;
   /** `left` is what was measured and `right` what is needed, on one scale. */
-  quorum: { base: string; left: string; right: string; reached: boolean };
+  quorum: { base: string; comparison: string; measured: string; left: string; right: string; reached: boolean };
   leading: string | null;
   winners: string[];
 }
@@ -42,7 +42,9 @@ export function VoteStanding({ summary, isOver }: Props) {
 }
 
 /** The bar shows how much of the quorum is reached, or the turnout if there is no quorum. */
-function Turnout({ ballots, voters, quorum: { base, left, right, reached } }: Standing) {
+function Turnout({ ballots, voters, quorum: bar }: Standing) {
+  const { base, reached } = bar;
+  const [left, right] = inWholeVotes(bar);
   const turnout = text("card.turnout", { ballots, voters });
   // A threshold of votes against stops a proposal; it is no goal.
   const hasQuorum = right !== "0" && base !== "AGAINST";
@@ -63,6 +65,16 @@ function Turnout({ ballots, voters, quorum: { base, left, right, reached } }: St
       </span>
     </>
   );
+}
+
+/** People and votes are whole: of a quorum of 1.5, one is a half. */
+function inWholeVotes({ comparison, measured, left, right }: Standing["quorum"]): [string, string] {
+  if (!/^[1-9]\d*$/.test(measured) || right === "0" || left === "0") {
+    return [left, right];
+  }
+  const scale = BigInt(left);
+  const needed = (BigInt(right) * BigInt(measured) + scale - (comparison === "GE" ? 1n : 0n)) / scale;
+  return [measured, String(needed)];
 }
 
 function Lead({ leading, winners, isOver }: Standing & { isOver: boolean }) {

@@ -86,7 +86,7 @@ export function InvitationCard({ invitation: loaded, slug }: Props) {
       )}
       <div class="facts">
         {invitation.name && <bdi>{invitation.name}</bdi>}
-        <Badge tone={role === "MEMBER" ? "quiet" : "info"}>{roles(role)}</Badge>
+        {role !== "MEMBER" && <Badge tone="info">{roles(role)}</Badge>}
         {weight && <span>{text("weight.of", { weight: BigInt(weight) })}</span>}
         {kind === "LINK" && <span>{text("uses", { count: invitation.uses })}</span>}
         <span>{text.with("by", { name: <Name id={invitation.invitedBy} /> })}</span>

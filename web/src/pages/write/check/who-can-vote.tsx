@@ -35,6 +35,9 @@ export function WhoCanVote({ electorate: { size, countsInvitees, choose }, visib
                 </span>
               </label>
             )}
+            {countsInvitees && (
+              <p>{text("voters.with-invitees", { voters: numbers.voters + numbers.inviteesWithWeight })}</p>
+            )}
           </>
         )}
       </Show>

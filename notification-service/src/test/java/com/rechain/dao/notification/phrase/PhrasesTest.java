@@ -3,7 +3,6 @@ package com.rechain.dao.notification.phrase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.rechain.dao.notification.preference.NotificationKind;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
