@@ -20,6 +20,7 @@ import com.rechain.dao.user.login.throttle.LoginThrottle.Attempt;
 import com.rechain.dao.user.security.SecurityLog;
 import com.rechain.dao.user.text.email.EmailAddress;
 import com.rechain.dao.user.web.Client;
+import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,6 +41,7 @@ class MailSignIns {
     private final SignIns signIns;
     private final LoginThrottle throttle;
     private final SecurityLog log;
+    private final MeterRegistry metrics;
 
     MailSignIns(
             LinkActions actions,
@@ -49,7 +51,8 @@ class MailSignIns {
             SecondStep secondStep,
             SignIns signIns,
             LoginThrottle throttle,
-            SecurityLog log) {
+            SecurityLog log,
+            MeterRegistry metrics) {
         this.actions = actions;
         this.signInLinks = signInLinks;
         this.links = links;
@@ -58,6 +61,7 @@ class MailSignIns {
         this.signIns = signIns;
         this.throttle = throttle;
         this.log = log;
+        this.metrics = metrics;
     }
 
     MailSignInOutcome byLink(String token, LinkAnswers answers, Client client) {
@@ -84,6 +88,7 @@ class MailSignIns {
         Optional<Duration> delay = attempt.delay();
         if (delay.isPresent()) {
             log.signInThrottled(who, client.address());
+            count("throttled");
             return new Refused(
                     PlatformProblem.TOO_MANY_REQUESTS
                             .with(
@@ -95,6 +100,7 @@ class MailSignIns {
                 links.openByCode(id, code).map(link -> signInLinks.prove(link, NO_ANSWERS));
         if (proof.filter(Proof.Holder.class::isInstance).isEmpty()) {
             log.signInFailed(who, "wrong-code", client.address());
+            count("wrong-credentials");
             return wrongCode();
         }
         throttle.succeeded(attempt);
@@ -108,11 +114,16 @@ class MailSignIns {
                     Optional<Problem> next = secondStep.after(account);
                     if (next.isPresent()) {
                         log.secondFactorAsked(accountId, client.address());
+                        count("second-factor");
                         return next.map(Refused::new);
                     }
                     return signIns.complete(accountId, client, () -> true)
                             .map(session -> new SignedIn(session, account));
                 });
+    }
+
+    private void count(String outcome) {
+        metrics.counter("dao.logins", "outcome", outcome).increment();
     }
 
     private static MailSignInOutcome wrongCode() {
