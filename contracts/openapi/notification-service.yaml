@@ -1,3 +1,4 @@
+---
 openapi: 3.1.0
 components:
   schemas:
@@ -22,30 +23,30 @@ components:
         totalWeight:
           type: string
           examples:
-          - '1731'
+          - "1731"
           description: The weight of all who can vote.
         castWeight:
           type: string
           examples:
-          - '1250'
-          description: The weight of all ballots, with delegated weight.
+          - "1250"
+          description: "The weight of all ballots, with delegated weight."
         remindedAt:
           type:
           - string
-          - 'null'
-          description: When the last reminder was sent, by the clock or by an admin.
+          - "null"
+          description: "When the last reminder was sent, by the clock or by an admin."
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
         remindableAt:
           type:
           - string
-          - 'null'
+          - "null"
           description: From when on an admin can send a reminder; null if not while
             the vote is open.
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
     DeliveryState:
       type: string
       enum:
@@ -56,7 +57,7 @@ components:
       type: string
       format: date-time
       examples:
-      - 2022-03-10 16:15:50+00:00
+      - 2022-03-10T16:15:50Z
     MissingVoter:
       type: object
       required:
@@ -65,11 +66,11 @@ components:
       - hasAddress
       properties:
         voterId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         displayName:
           type:
           - string
-          - 'null'
+          - "null"
           description: Null if the id is not that of an active account.
         hasAddress:
           type: boolean
@@ -83,11 +84,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/MissingVoter'
+            $ref: "#/components/schemas/MissingVoter"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     Notification:
       type: object
       required:
@@ -107,73 +108,73 @@ components:
       - voteOver
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         kind:
-          $ref: '#/components/schemas/NotificationKind'
+          $ref: "#/components/schemas/NotificationKind"
         variant:
           type:
           - string
-          - 'null'
-          description: What exactly happened, for kinds that have several cases.
+          - "null"
+          description: "What exactly happened, for kinds that have several cases."
           anyOf:
-          - $ref: '#/components/schemas/Variant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Variant"
+          - type: "null"
         spaceId:
           anyOf:
-          - $ref: '#/components/schemas/UUID'
-          - type: 'null'
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
         spaceName:
           type:
           - string
-          - 'null'
+          - "null"
         proposalId:
           anyOf:
-          - $ref: '#/components/schemas/UUID'
-          - type: 'null'
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
         proposalTitle:
           type:
           - string
-          - 'null'
+          - "null"
         endsAt:
           type:
           - string
-          - 'null'
-          description: When the vote ends, as it is known now.
+          - "null"
+          description: "When the vote ends, as it is known now."
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
         commentId:
           anyOf:
-          - $ref: '#/components/schemas/UUID'
-          - type: 'null'
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
         actorId:
           type:
           - string
-          - 'null'
-          description: Who did it, if it was a person.
+          - "null"
+          description: "Who did it, if it was a person."
           anyOf:
-          - $ref: '#/components/schemas/UUID'
-          - type: 'null'
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
         reason:
           type:
           - string
-          - 'null'
+          - "null"
           description: What the actor wrote about it.
         shownAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
           type: string
           description: Since when the app shows it.
         readAt:
           type:
           - string
-          - 'null'
+          - "null"
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
         voteOver:
           type: boolean
-          description: Whether the vote has a result, or was canceled. That can be
-            before endsAt.
+          description: "Whether the vote has a result, or was canceled. That can be\
+            \ before endsAt."
     NotificationKind:
       type: string
       enum:
@@ -198,11 +199,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Notification'
+            $ref: "#/components/schemas/Notification"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
         unread:
           type: integer
           format: int32
@@ -215,22 +216,22 @@ components:
       - mail
       properties:
         kind:
-          $ref: '#/components/schemas/NotificationKind'
+          $ref: "#/components/schemas/NotificationKind"
         spaceId:
           type:
           - string
-          - 'null'
+          - "null"
           description: The space for which it holds. Null for all spaces without a
             preference of their own.
           anyOf:
-          - $ref: '#/components/schemas/UUID'
-          - type: 'null'
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
         app:
-          $ref: '#/components/schemas/Timing'
+          $ref: "#/components/schemas/Timing"
           type: string
           description: When the app shows it.
         mail:
-          $ref: '#/components/schemas/Timing'
+          $ref: "#/components/schemas/Timing"
           type: string
           description: When it is mailed.
     NotificationPreferences:
@@ -242,12 +243,12 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/NotificationPreference'
-          description: One for each kind, and those for single spaces.
+            $ref: "#/components/schemas/NotificationPreference"
+          description: "One for each kind, and those for single spaces."
         summaryHour:
           type: integer
           format: int32
-          description: The hour of my daily summary, in the time zone of my profile.
+          description: "The hour of my daily summary, in the time zone of my profile."
           maximum: 23
           minimum: 0
     NotificationPreferencesRequest:
@@ -259,15 +260,15 @@ components:
           type: array
           maxItems: 1000
           items:
-            $ref: '#/components/schemas/NotificationPreference'
+            $ref: "#/components/schemas/NotificationPreference"
           description: Kinds that are missing are set back to their defaults.
         summaryHour:
           type:
           - integer
-          - 'null'
+          - "null"
           format: int32
-          description: The hour of my daily summary, in the time zone of my profile.
-            Null for the default.
+          description: "The hour of my daily summary, in the time zone of my profile.\
+            \ Null for the default."
           maximum: 23
           minimum: 0
     NotificationsRead:
@@ -276,23 +277,40 @@ components:
         ids:
           type:
           - array
-          - 'null'
+          - "null"
           maxItems: 100
           minItems: 1
           items:
             type: string
             format: uuid
-            pattern: '[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}'
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
           description: The ids of those that were read.
         until:
           type:
           - string
-          - 'null'
+          - "null"
           description: Marks all that the app showed until then. Send the shownAt
             of the newest one.
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+    Subscription:
+      type: object
+      required:
+      - kind
+      - language
+      properties:
+        kind:
+          description: Null if the mail had news of several kinds
+          anyOf:
+          - $ref: "#/components/schemas/NotificationKind"
+            type: string
+          - type: "null"
+        language:
+          type: string
+          examples:
+          - de
+          description: The language of the mail
     Timing:
       type: string
       enum:
@@ -302,7 +320,19 @@ components:
     UUID:
       type: string
       format: uuid
-      pattern: '[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}'
+      pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    UnsubscribeRequest:
+      type: object
+      required:
+      - scope
+      properties:
+        scope:
+          $ref: "#/components/schemas/UnsubscribeScope"
+    UnsubscribeScope:
+      type: string
+      enum:
+      - KIND
+      - ALL
     Variant:
       type: string
       enum:
@@ -336,9 +366,9 @@ components:
       - createdAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         spaceId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         url:
           type: string
         events:
@@ -348,9 +378,9 @@ components:
         active:
           type: boolean
         createdBy:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     WebhookAttempt:
       type: object
       required:
@@ -363,33 +393,33 @@ components:
         attempt:
           type: integer
           format: int32
-          description: The number of the attempt, from 1.
+          description: "The number of the attempt, from 1."
         startedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         endedAt:
           type:
           - string
-          - 'null'
-          description: Null while it is running, or if it was interrupted.
+          - "null"
+          description: "Null while it is running, or if it was interrupted."
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
         result:
-          description: 'UNSURE: it is tried again. REFUSED: it is not.'
+          description: "UNSURE: it is tried again. REFUSED: it is not."
           anyOf:
           - type:
             - string
-            - 'null'
+            - "null"
             enum:
             - DONE
             - UNSURE
             - REFUSED
-          - type: 'null'
+          - type: "null"
         detail:
           type:
           - string
-          - 'null'
-          description: What the receiver responded, or why there was no response.
+          - "null"
+          description: "What the receiver responded, or why there was no response."
     WebhookDelivery:
       type: object
       required:
@@ -401,25 +431,25 @@ components:
       - attempts
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         event:
           type: string
         state:
-          $ref: '#/components/schemas/DeliveryState'
+          $ref: "#/components/schemas/DeliveryState"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         nextAttemptAt:
           type:
           - string
-          - 'null'
+          - "null"
           description: When it is tried next. Null if it is not.
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
         attempts:
           type: array
           items:
-            $ref: '#/components/schemas/WebhookAttempt'
+            $ref: "#/components/schemas/WebhookAttempt"
     WebhookDeliveryPage:
       type: object
       required:
@@ -429,11 +459,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/WebhookDelivery'
+            $ref: "#/components/schemas/WebhookDelivery"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     WebhookList:
       type: object
       required:
@@ -442,7 +472,7 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Webhook'
+            $ref: "#/components/schemas/Webhook"
     WebhookRequest:
       type: object
       required:
@@ -462,12 +492,12 @@ components:
           uniqueItems: true
           items:
             type: string
-          description: Event types, such as proposal.concluded.v1.
+          description: "Event types, such as proposal.concluded.v1."
         active:
           type:
           - boolean
-          - 'null'
-          description: With false, nothing is sent. By default true.
+          - "null"
+          description: "With false, nothing is sent. By default true."
     Problem:
       type: object
       required:
@@ -481,7 +511,7 @@ components:
       properties:
         type:
           type: string
-          description: 'urn:rechain-dao:problem: and the code'
+          description: "urn:rechain-dao:problem: and the code"
         title:
           type: string
           description: The same for every occurrence
@@ -490,7 +520,7 @@ components:
           description: The HTTP status
         detail:
           type: string
-          description: What is wrong with this request, for people
+          description: "What is wrong with this request, for people"
         code:
           type: string
           enum:
@@ -517,7 +547,7 @@ components:
           - unsupported-media-type
           - uri-too-long
           - webhooks-off
-          description: The stable code of the error, for programs
+          description: "The stable code of the error, for programs"
         traceId:
           type: string
           description: Finds the request in the logs
@@ -533,43 +563,14 @@ components:
             properties:
               field:
                 type: string
-                description: 'Where: a field, a parameter, a header, a line'
+                description: "Where: a field, a parameter, a header, a line"
               rule:
                 type: string
                 description: The stable name of the rule
               message:
                 type: string
-                description: What is wrong, for people
+                description: "What is wrong, for people"
           description: The rules that the request breaks
-    Subscription:
-      type: object
-      required:
-      - kind
-      - language
-      properties:
-        kind:
-          description: Null if the mail had news of several kinds
-          anyOf:
-          - $ref: '#/components/schemas/NotificationKind'
-            type: string
-          - type: 'null'
-        language:
-          type: string
-          examples:
-          - de
-          description: The language of the mail
-    UnsubscribeRequest:
-      type: object
-      required:
-      - scope
-      properties:
-        scope:
-          $ref: '#/components/schemas/UnsubscribeScope'
-    UnsubscribeScope:
-      type: string
-      enum:
-      - KIND
-      - ALL
   securitySchemes:
     accessToken:
       description: The access token of a sign-in
@@ -583,8 +584,8 @@ tags:
 paths:
   /api/v1/notifications:
     get:
-      summary: Lists my notifications, the newest first, with the number of unread
-        ones
+      summary: "Lists my notifications, the newest first, with the number of unread\
+        \ ones"
       operationId: listNotifications
       tags:
       - notifications
@@ -600,24 +601,24 @@ paths:
           minimum: 1
         name: limit
         in: query
-      - description: With true, only those that are unread.
+      - description: "With true, only those that are unread."
         name: unread
         in: query
         schema:
           type: boolean
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/NotificationPage'
-        '400':
+                $ref: "#/components/schemas/NotificationPage"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -627,18 +628,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '403':
+                $ref: "#/components/schemas/Problem"
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -653,7 +654,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/notifications/preferences:
@@ -672,21 +673,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/NotificationPreferencesRequest'
+              $ref: "#/components/schemas/NotificationPreferencesRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: The new preferences
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/NotificationPreferences'
-        '400':
+                $ref: "#/components/schemas/NotificationPreferences"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -696,12 +697,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '412':
-          description: 'precondition-failed: they have changed since they were read'
+        "412":
+          description: "precondition-failed: they have changed since they were read"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-failed:
                   value:
@@ -711,12 +712,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '428':
-          description: 'precondition-required: send If-Match'
+        "428":
+          description: "precondition-required: send If-Match"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-required:
                   value:
@@ -726,18 +727,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '403':
+                $ref: "#/components/schemas/Problem"
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -747,12 +748,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -762,12 +763,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -782,7 +783,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     get:
@@ -792,24 +793,24 @@ paths:
       tags:
       - notifications
       responses:
-        '200':
-          description: My preferences, complete with the defaults
+        "200":
+          description: "My preferences, complete with the defaults"
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/NotificationPreferences'
-        '401':
+                $ref: "#/components/schemas/NotificationPreferences"
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '403':
+                $ref: "#/components/schemas/Problem"
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -819,12 +820,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -839,7 +840,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/notifications/read:
@@ -853,17 +854,17 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/NotificationsRead'
+              $ref: "#/components/schemas/NotificationsRead"
         required: true
       responses:
-        '204':
+        "204":
           description: They are marked as read
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -873,18 +874,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '403':
+                $ref: "#/components/schemas/Problem"
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -894,12 +895,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -909,12 +910,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -929,52 +930,56 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
-  /api/v1/proposals/{id}/turnout:
-    get:
-      summary: How many have voted, and when the others can be reminded
-      description: For admins and owners. It has no choices, so it also answers while
-        the rules hide the tally.
-      operationId: turnout
+  /api/v1/notifications/unsubscribe/{token}:
+    post:
+      summary: "Ends mails of one kind, or all notification mails"
+      description: Needs no sign-in. Can be repeated.
+      operationId: unsubscribe
       tags:
-      - turnout
+      - notifications
       parameters:
-      - name: id
+      - name: token
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UnsubscribeRequest"
+        required: true
       responses:
-        '200':
-          description: The turnout
+        "200":
+          description: Ended
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/AdminTurnout'
-        '403':
-          description: 'forbidden: only admins and owners may'
+                $ref: "#/components/schemas/Subscription"
+        "400":
+          description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
-                forbidden:
+                malformed-request:
                   value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
                     detail: Explains what is wrong with this request.
-                    code: forbidden
+                    code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such published proposal, or you may not see
-            it'
+        "404":
+          description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -984,12 +989,155 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'state-conflict: voting has not begun'
+        "413":
+          description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    get:
+      summary: Shows what an unsubscribe link is about
+      description: This changes nothing.
+      operationId: subscription
+      tags:
+      - notifications
+      parameters:
+      - name: token
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The subscription
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Subscription"
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/turnout:
+    get:
+      summary: "How many have voted, and when the others can be reminded"
+      description: "For admins and owners. It has no choices, so it also answers while\
+        \ the rules hide the tally."
+      operationId: turnout
+      tags:
+      - turnout
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The turnout
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AdminTurnout"
+        "403":
+          description: "forbidden: only admins and owners may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such published proposal, or you may not see\
+            \ it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: voting has not begun"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
                   value:
@@ -999,12 +1147,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
-          description: membership-unknown, unavailable
+        "503":
+          description: "membership-unknown, unavailable"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -1022,18 +1170,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '400':
+                $ref: "#/components/schemas/Problem"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1048,7 +1196,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/turnout/missing-voters:
@@ -1064,7 +1212,7 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: cursor
         in: query
         schema:
@@ -1077,18 +1225,18 @@ paths:
         name: limit
         in: query
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/MissingVoterPage'
-        '400':
+                $ref: "#/components/schemas/MissingVoterPage"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1098,12 +1246,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only admins and owners may'
+        "403":
+          description: "forbidden: only admins and owners may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -1113,13 +1261,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such published proposal, or you may not see
-            it'
+        "404":
+          description: "not-found: no such published proposal, or you may not see\
+            \ it"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -1129,12 +1277,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'state-conflict: voting has not begun'
+        "409":
+          description: "state-conflict: voting has not begun"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
                   value:
@@ -1144,12 +1292,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
-          description: membership-unknown, unavailable
+        "503":
+          description: "membership-unknown, unavailable"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -1167,25 +1315,25 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
         default:
           description: Any other error
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/turnout/reminders:
     post:
       summary: Reminds all who have not voted
-      description: For admins and owners, at the earliest four hours after the last
-        reminder. People are told as they have chosen for VOTE_ENDS_SOON.
+      description: "For admins and owners, at the earliest four hours after the last\
+        \ reminder. People are told as they have chosen for VOTE_ENDS_SOON."
       operationId: remindMissingVoters
       tags:
       - turnout
@@ -1194,16 +1342,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '202':
+        "202":
           description: They will be reminded at once
-        '403':
-          description: 'forbidden: only admins and owners may'
+        "403":
+          description: "forbidden: only admins and owners may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -1213,13 +1361,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such published proposal, or you may not see
-            it'
+        "404":
+          description: "not-found: no such published proposal, or you may not see\
+            \ it"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -1229,12 +1377,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'state-conflict: voting is not open'
+        "409":
+          description: "state-conflict: voting is not open"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
                   value:
@@ -1244,13 +1392,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: the last reminder was less than four hours
-            ago'
+        "429":
+          description: "too-many-requests: the last reminder was less than four hours\
+            \ ago"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -1260,12 +1408,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
-          description: membership-unknown, unavailable
+        "503":
+          description: "membership-unknown, unavailable"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -1283,18 +1431,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '400':
+                $ref: "#/components/schemas/Problem"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1309,7 +1457,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/webhooks:
@@ -1323,20 +1471,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: All webhooks
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/WebhookList'
-        '403':
+                $ref: "#/components/schemas/WebhookList"
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -1346,12 +1494,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -1361,12 +1509,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
+        "503":
           description: membership-unknown
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -1376,18 +1524,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: membership-unknown
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '400':
+                $ref: "#/components/schemas/Problem"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1402,13 +1550,13 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     post:
       summary: Adds a webhook to a space
-      description: 'Each chosen event is sent as a signed POST. The key is the one
-        of the space''s proposals: GET /api/v1/proposals/webhook-key.'
+      description: "Each chosen event is sent as a signed POST. The key is the one\
+        \ of the space's proposals: GET /api/v1/proposals/webhook-key."
       operationId: addWebhook
       tags:
       - webhooks
@@ -1417,7 +1565,7 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: Idempotency-Key
         in: header
         schema:
@@ -1426,21 +1574,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/WebhookRequest'
+              $ref: "#/components/schemas/WebhookRequest"
         required: true
       responses:
-        '201':
+        "201":
           description: The webhook
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Webhook'
-        '400':
+                $ref: "#/components/schemas/Webhook"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1450,12 +1598,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -1465,12 +1613,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -1480,12 +1628,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
+        "409":
           description: webhooks-off; too-many-webhooks
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 webhooks-off:
                   value:
@@ -1503,12 +1651,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-webhooks
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '422':
+        "422":
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 idempotency-key-reused:
                   value:
@@ -1518,12 +1666,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
+        "503":
           description: membership-unknown
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -1533,18 +1681,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: membership-unknown
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '413':
+                $ref: "#/components/schemas/Problem"
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -1554,12 +1702,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -1574,7 +1722,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/webhooks/{webhookId}:
@@ -1589,25 +1737,25 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: webhookId
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: The webhook
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Webhook'
-        '403':
+                $ref: "#/components/schemas/Webhook"
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -1617,12 +1765,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -1632,12 +1780,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
+        "503":
           description: membership-unknown
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -1647,18 +1795,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: membership-unknown
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '400':
+                $ref: "#/components/schemas/Problem"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1673,7 +1821,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     put:
@@ -1686,12 +1834,12 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: webhookId
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: If-Match
         in: header
         schema:
@@ -1700,21 +1848,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/WebhookRequest'
+              $ref: "#/components/schemas/WebhookRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: The webhook as it is now
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Webhook'
-        '400':
+                $ref: "#/components/schemas/Webhook"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1724,12 +1872,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -1739,12 +1887,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -1754,12 +1902,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '412':
-          description: 'precondition-failed: it has changed since it was read'
+        "412":
+          description: "precondition-failed: it has changed since it was read"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-failed:
                   value:
@@ -1769,12 +1917,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '428':
-          description: 'precondition-required: send If-Match'
+        "428":
+          description: "precondition-required: send If-Match"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-required:
                   value:
@@ -1784,12 +1932,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
+        "503":
           description: membership-unknown
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -1799,18 +1947,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: membership-unknown
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '413':
+                $ref: "#/components/schemas/Problem"
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -1820,12 +1968,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -1840,7 +1988,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     delete:
@@ -1854,21 +2002,21 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: webhookId
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: It is removed
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -1878,12 +2026,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -1893,12 +2041,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
+        "503":
           description: membership-unknown
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -1908,18 +2056,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: membership-unknown
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '400':
+                $ref: "#/components/schemas/Problem"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1934,12 +2082,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries:
     get:
-      summary: Lists what was sent to a webhook, the newest first, with every attempt
+      summary: "Lists what was sent to a webhook, the newest first, with every attempt"
       description: Deliveries are kept for 30 days.
       operationId: listWebhookDeliveries
       tags:
@@ -1949,12 +2097,12 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: webhookId
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: cursor
         in: query
         schema:
@@ -1967,18 +2115,18 @@ paths:
         name: limit
         in: query
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/WebhookDeliveryPage'
-        '400':
+                $ref: "#/components/schemas/WebhookDeliveryPage"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -1988,12 +2136,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -2003,12 +2151,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -2018,12 +2166,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
+        "503":
           description: membership-unknown
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -2033,18 +2181,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: membership-unknown
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
         default:
           description: Any other error
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries/{deliveryId}/send:
@@ -2060,26 +2208,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: spaceId
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: webhookId
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '202':
+        "202":
           description: It will be sent at once
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -2089,12 +2237,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -2104,12 +2252,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
+        "503":
           description: membership-unknown
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
                   value:
@@ -2119,18 +2267,18 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: membership-unknown
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: Not Authorized
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-        '400':
+                $ref: "#/components/schemas/Problem"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -2145,159 +2293,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
-  /api/v1/notifications/unsubscribe/{token}:
-    post:
-      summary: Ends mails of one kind, or all notification mails
-      description: Needs no sign-in. Can be repeated.
-      operationId: unsubscribe
-      tags:
-      - notifications
-      parameters:
-      - name: token
-        in: path
-        required: true
-        schema:
-          type: string
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/UnsubscribeRequest'
-        required: true
-      responses:
-        '200':
-          description: Ended
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Subscription'
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-    get:
-      summary: Shows what an unsubscribe link is about
-      description: This changes nothing.
-      operationId: subscription
-      tags:
-      - notifications
-      parameters:
-      - name: token
-        in: path
-        required: true
-        schema:
-          type: string
-      responses:
-        '200':
-          description: The subscription
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Subscription'
-        '404':
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
 info:
-  title: 'REChain DAO: notifications'
-  version: '1'
-  description: What each person is told, how they want to be told, who has not voted,
-    and the webhooks of spaces. A query parameter that a route does not know, and
-    a filter without a value, are refused with 400.
+  title: "REChain DAO: notifications"
+  version: "1"
+  description: "What each person is told, how they want to be told, who has not voted,\
+    \ and the webhooks of spaces. A query parameter that a route does not know, and\
+    \ a filter without a value, are refused with 400."

@@ -1,3 +1,4 @@
+---
 openapi: 3.1.0
 components:
   schemas:
@@ -17,7 +18,7 @@ components:
       - updatedAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         handle:
           type: string
           examples:
@@ -32,33 +33,33 @@ components:
           - ada@example.org
         emailVerifiedAt:
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
         locale:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - en-GB
         timeZone:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - Europe/London
         avatar:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: The key of my picture, which is at /images/{key}
+          description: "The key of my picture, which is at /images/{key}"
         status:
-          $ref: '#/components/schemas/AccountStatus'
+          $ref: "#/components/schemas/AccountStatus"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         updatedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     AccountStatus:
       type: string
       enum:
@@ -78,13 +79,13 @@ components:
           - My phone
           maxLength: 100
         credential:
-          $ref: '#/components/schemas/RegistrationResponseJSON'
+          $ref: "#/components/schemas/RegistrationResponseJSON"
     AdmitRequest:
       type: object
-      description: For the usual role and weight, send {}.
+      description: "For the usual role and weight, send {}."
       properties:
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
           type: string
           examples:
           - MEMBER
@@ -92,13 +93,13 @@ components:
         weight:
           type: string
           examples:
-          - '1'
-          pattern: ^(0|[1-9][0-9]{0,37})$
-          description: By default 1; 0 in a space with joinWithoutWeight, and for
-            a person who had 0 before or was removed
+          - "1"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "By default 1; 0 in a space with joinWithoutWeight, and for\
+            \ a person who had 0 before or was removed"
     AskRequest:
       type: object
-      description: Without a message, send {}.
+      description: "Without a message, send {}."
       properties:
         message:
           type: string
@@ -119,41 +120,41 @@ components:
       - recordedAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         kind:
-          $ref: '#/components/schemas/AuditKind'
+          $ref: "#/components/schemas/AuditKind"
         actorId:
-          description: 'Who did it: an operator, or for ROLE_CHANGED a person or proposal
-            of the space. null for an internal request'
+          description: "Who did it: an operator, or for ROLE_CHANGED a person or proposal\
+            \ of the space. null for an internal request"
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
         userId:
           description: The account that it is about
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
         spaceId:
           description: The space that it is about
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
         reason:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - Sells watches.
         details:
           type: object
           additionalProperties:
             type: string
-          description: What was changed, such as the role before and after
+          description: "What was changed, such as the role before and after"
         recordedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     AuditKind:
       type: string
       enum:
@@ -175,7 +176,7 @@ components:
           type: string
           description: Base64url
         response:
-          $ref: '#/components/schemas/AuthenticatorAssertionResponseJSON'
+          $ref: "#/components/schemas/AuthenticatorAssertionResponseJSON"
     AuthenticatorAssertionResponseJSON:
       type: object
       required:
@@ -212,7 +213,48 @@ components:
           maxItems: 8
           items:
             type: string
-            pattern: '[a-z0-9-]{1,24}'
+            pattern: "[a-z0-9-]{1,24}"
+    BallotAccess:
+      type: object
+      required:
+      - accessToken
+      - tokenType
+      - expiresIn
+      - voter
+      - space
+      properties:
+        accessToken:
+          type: string
+          description: "Reads this proposal and casts a ballot on it, and nothing\
+            \ else"
+        tokenType:
+          type: string
+          examples:
+          - Bearer
+        expiresIn:
+          type: integer
+          format: int64
+          examples:
+          - 600
+          description: Seconds
+        voter:
+          $ref: "#/components/schemas/LinkVoter"
+        space:
+          $ref: "#/components/schemas/LinkSpace"
+    BallotLinkRequest:
+      type: object
+      required:
+      - proposalId
+      - token
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        token:
+          type: string
+          examples:
+          - the-token-from-the-mail
+          maxLength: 100
+          description: "What follows the # in the link"
     Ban:
       type: object
       required:
@@ -225,7 +267,7 @@ components:
       - bannedAt
       properties:
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         handle:
           type: string
           examples:
@@ -237,18 +279,18 @@ components:
         avatar:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: The key of their picture, which is at /images/{key}
+          description: "The key of their picture, which is at /images/{key}"
         reason:
           type: string
           examples:
-          - Insulted others, three times.
+          - "Insulted others, three times."
         bannedBy:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         bannedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     BanRequest:
       type: object
       required:
@@ -256,12 +298,12 @@ components:
       - reason
       properties:
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         reason:
           type: string
           minLength: 1
           examples:
-          - Insulted others, three times.
+          - "Insulted others, three times."
           maxLength: 500
           description: Why. The person is told.
     BegunSignIn:
@@ -309,6 +351,23 @@ components:
           examples:
           - notes upon the memoir by Menabrea
           maxLength: 128
+    CodeSignInRequest:
+      type: object
+      required:
+      - email
+      - code
+      properties:
+        email:
+          type: string
+          examples:
+          - ada@example.org
+          maxLength: 254
+        code:
+          type: string
+          examples:
+          - 1234 5678
+          maxLength: 32
+          description: Eight digits; other characters are ignored
     ConfirmPasswordRequest:
       type: object
       required:
@@ -344,28 +403,28 @@ components:
           - We decide what to weave next.
           maxLength: 2000
         visibility:
-          $ref: '#/components/schemas/Visibility'
+          $ref: "#/components/schemas/Visibility"
           type: string
           examples:
           - PUBLIC
           default: PUBLIC
         joining:
-          $ref: '#/components/schemas/Joining'
+          $ref: "#/components/schemas/Joining"
           type: string
           examples:
           - REQUEST
-          description: Who may join. By default the template decides, or everyone
-            may.
+          description: "Who may join. By default the template decides, or everyone\
+            \ may."
         joinWithoutWeight:
           type: boolean
-          description: true gives new members weight 0 instead of 1, unless an admin
-            or their invitation names a weight. By default false, with every template.
+          description: "true gives new members weight 0 instead of 1, unless an admin\
+            \ or their invitation names a weight. By default false, with every template."
         template:
-          $ref: '#/components/schemas/SpaceTemplate'
+          $ref: "#/components/schemas/SpaceTemplate"
           type: string
           examples:
           - ASSOCIATION
-          description: Chooses the first settings, as /api/v1/space-templates explains.
+          description: "Chooses the first settings, as /api/v1/space-templates explains."
         timeZone:
           type: string
           examples:
@@ -374,9 +433,9 @@ components:
             it is that of my profile.
         countRepresented:
           type: boolean
-          description: true lets the template's quorum of members count those who
-            are present or represented, if the template has delegation. By default
-            false.
+          description: "true lets the template's quorum of members count those who\
+            \ are present or represented, if the template has delegation. By default\
+            \ false."
     CreateTokenRequest:
       type: object
       required:
@@ -392,11 +451,11 @@ components:
           - Monthly report
           maxLength: 100
         scope:
-          $ref: '#/components/schemas/TokenScope'
+          $ref: "#/components/schemas/TokenScope"
           type: string
-          description: 'READ: what you can read. VOTE: also vote. MANAGE: also everything
-            else, but not your password, address and tokens, and nothing as an operator
-            of the platform'
+          description: "READ: what you can read. VOTE: also vote. MANAGE: also everything\
+            \ else, but not your password, address and tokens, and nothing as an operator\
+            \ of the platform"
         expiresInDays:
           type: integer
           format: int32
@@ -418,7 +477,7 @@ components:
       - received
       properties:
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         delegators:
           type: integer
           format: int64
@@ -426,9 +485,9 @@ components:
         received:
           type: string
           examples:
-          - '250'
-          description: 'The weight that they delegate directly: without weight that
-            is passed on, and before the limit of a proposal'
+          - "250"
+          description: "The weight that they delegate directly: without weight that\
+            \ is passed on, and before the limit of a proposal"
     DelegateList:
       type: object
       required:
@@ -437,7 +496,7 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Delegate'
+            $ref: "#/components/schemas/Delegate"
     DelegatedPower:
       type: object
       required:
@@ -449,24 +508,24 @@ components:
         received:
           type: string
           examples:
-          - '40'
-          description: From others, as long as they do not vote themselves
+          - "40"
+          description: "From others, as long as they do not vote themselves"
         retained:
           type: string
           examples:
-          - '10'
+          - "10"
           description: The part of the own weight that is not delegated
         givenTo:
           type: array
           items:
-            $ref: '#/components/schemas/DelegatedPowerEdge'
+            $ref: "#/components/schemas/DelegatedPowerEdge"
         receivedFrom:
           type: array
           items:
-            $ref: '#/components/schemas/DelegatedPowerEdge'
-          description: The largest delegations, at most 500
+            $ref: "#/components/schemas/DelegatedPowerEdge"
+          description: "The largest delegations, at most 500"
         receivedZeroBecause:
-          $ref: '#/components/schemas/NothingReceived'
+          $ref: "#/components/schemas/NothingReceived"
           type: string
           description: Why nothing is received
     DelegatedPowerEdge:
@@ -479,24 +538,24 @@ components:
       - since
       properties:
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
           type: string
-          description: The delegate, or in receivedFrom the delegator
+          description: "The delegate, or in receivedFrom the delegator"
         scope:
-          $ref: '#/components/schemas/DelegationScope'
+          $ref: "#/components/schemas/DelegationScope"
         basisPoints:
           type: integer
           format: int32
         amount:
           type: string
           examples:
-          - '40'
+          - "40"
         since:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         expiresAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         zeroBecause:
-          $ref: '#/components/schemas/NoAmount'
+          $ref: "#/components/schemas/NoAmount"
           type: string
           description: Why the amount is 0
     DelegationPart:
@@ -507,7 +566,7 @@ components:
       - amount
       properties:
         delegateId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         basisPoints:
           type: integer
           format: int32
@@ -517,7 +576,7 @@ components:
         amount:
           type: string
           examples:
-          - '125'
+          - "125"
           description: How much of my current weight this delegate gets if these delegations
             count. Weights are whole numbers. Units that are left over by rounding
             go to the largest remainders
@@ -525,10 +584,10 @@ components:
       type: object
       required:
       - kind
-      description: 'The narrowest wins: PROPOSAL, TOPIC, SPACE.'
+      description: "The narrowest wins: PROPOSAL, TOPIC, SPACE."
       properties:
         kind:
-          $ref: '#/components/schemas/DelegationScopeKind'
+          $ref: "#/components/schemas/DelegationScopeKind"
           type: string
           examples:
           - TOPIC
@@ -538,7 +597,7 @@ components:
           - treasury
           description: A label of proposals; with TOPIC
         proposalId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
           type: string
           description: With PROPOSAL
     DelegationScopeKind:
@@ -555,15 +614,15 @@ components:
       - since
       properties:
         scope:
-          $ref: '#/components/schemas/DelegationScope'
+          $ref: "#/components/schemas/DelegationScope"
         delegates:
           type: array
           items:
-            $ref: '#/components/schemas/DelegationPart'
+            $ref: "#/components/schemas/DelegationPart"
         since:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         expiresAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     DelegationShare:
       type: object
       required:
@@ -571,7 +630,7 @@ components:
       - basisPoints
       properties:
         delegateId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         basisPoints:
           type: integer
           format: int32
@@ -588,13 +647,45 @@ components:
       - items
       properties:
         spaceId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         delegatorId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         items:
           type: array
           items:
-            $ref: '#/components/schemas/DelegationSet'
+            $ref: "#/components/schemas/DelegationSet"
+    ElectorateSize:
+      type: object
+      required:
+      - members
+      - voters
+      - invitees
+      - inviteesWithWeight
+      properties:
+        members:
+          type: integer
+          format: int64
+          examples:
+          - 2
+        voters:
+          type: integer
+          format: int64
+          examples:
+          - 1
+          description: Members whose own weight is above 0
+        invitees:
+          type: integer
+          format: int64
+          examples:
+          - 5
+          description: People with an open invitation to their account or address
+        inviteesWithWeight:
+          type: integer
+          format: int64
+          examples:
+          - 5
+          description: "Those of them whom the rule inviteesEligible counts: they\
+            \ would get a weight above 0"
     FinishSignInRequest:
       type: object
       required:
@@ -611,6 +702,17 @@ components:
           minLength: 1
           maxLength: 100
           description: From the same address
+    FirstPasswordRequest:
+      type: object
+      required:
+      - newPassword
+      properties:
+        newPassword:
+          type: string
+          minLength: 15
+          examples:
+          - notes upon the memoir by Menabrea
+          maxLength: 128
     ForgotPasswordRequest:
       type: object
       required:
@@ -631,7 +733,7 @@ components:
       - lastUsedAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         issuer:
           type: string
           examples:
@@ -639,21 +741,21 @@ components:
         label:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - ada@example.org
           description: What the provider called the person when it was added
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         lastUsedAt:
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
     Instant:
       type: string
       format: date-time
       examples:
-      - 2022-03-10 16:15:50+00:00
+      - 2022-03-10T16:15:50Z
     Invitation:
       type: object
       required:
@@ -670,15 +772,15 @@ components:
       - expiresAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         spaceId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         kind:
-          $ref: '#/components/schemas/InvitationKind'
+          $ref: "#/components/schemas/InvitationKind"
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
           type: string
-          description: The invited account, if kind is ACCOUNT
+          description: "The invited account, if kind is ACCOUNT"
         handle:
           type: string
           examples:
@@ -691,54 +793,54 @@ components:
           type: string
           examples:
           - ada@example.org
-          description: The invited address, if kind is ADDRESS
+          description: "The invited address, if kind is ADDRESS"
         token:
           type: string
-          description: 'If kind is LINK: everyone who has it can join on the page
-            /invitation-links/{token} of this platform, or with POST /api/v1/invitation-links/{token}'
+          description: "If kind is LINK: everyone who has it can join on the page\
+            \ /invitation-links/{token} of this platform, or with POST /api/v1/invitation-links/{token}"
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
         weight:
           type: string
           examples:
-          - '250'
-          pattern: ^(0|[1-9][0-9]{0,37})$
-          description: If it is missing, the space gives the weight
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "If it is missing, the space gives the weight"
         message:
           type: string
           examples:
           - We would love to have you.
         state:
-          $ref: '#/components/schemas/InvitationState'
+          $ref: "#/components/schemas/InvitationState"
         uses:
           type: integer
           format: int32
-          description: How many people have joined, if kind is LINK
+          description: "How many people have joined, if kind is LINK"
         invitedBy:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         sentAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         expiresAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         answeredAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         name:
           type: string
           examples:
           - Ada Lovelace
-          description: The name that the inviter gave, if kind is ADDRESS
+          description: "The name that the inviter gave, if kind is ADDRESS"
         locale:
           type: string
           examples:
           - de
-          description: The language that the inviter chose, if kind is ADDRESS
+          description: "The language that the inviter chose, if kind is ADDRESS"
         mailProblem:
-          $ref: '#/components/schemas/MailProblem'
+          $ref: "#/components/schemas/MailProblem"
           type: string
-          description: Why its latest mail was not delivered. Missing if no problem
-            is known, or if the invitation is closed
+          description: "Why its latest mail was not delivered. Missing if no problem\
+            \ is known, or if the invitation is closed"
     InvitationCounts:
       type: object
       required:
@@ -804,8 +906,8 @@ components:
           type: array
           items:
             type: string
-          description: 'Columns that were not read. Check them: one of them may be
-            a misspelled weight.'
+          description: "Columns that were not read. Check them: one of them may be\
+            \ a misspelled weight."
     InvitationState:
       type: string
       enum:
@@ -816,10 +918,11 @@ components:
       - REVOKED
     InviteRequest:
       type: object
-      description: Exactly one of userId, handle, email and openLink says who is invited.
+      description: "Exactly one of userId, handle, email and openLink says who is\
+        \ invited."
       properties:
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         handle:
           type: string
           examples:
@@ -833,7 +936,7 @@ components:
           description: true for a link that everyone can use who has it. It can only
             give the role MEMBER
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
           type: string
           examples:
           - MEMBER
@@ -841,8 +944,8 @@ components:
         weight:
           type: string
           examples:
-          - '1'
-          pattern: ^(0|[1-9][0-9]{0,37})$
+          - "1"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
           description: A whole number of up to 38 digits. By default the space gives
             it.
         message:
@@ -863,14 +966,14 @@ components:
           examples:
           - Ada Lovelace
           maxLength: 100
-          description: Only with email. The mail greets the person by it, and a new
-            account gets it
+          description: "Only with email. The mail greets the person by it, and a new\
+            \ account gets it"
         locale:
           type: string
           examples:
           - de
-          description: The language of the mail, as a BCP 47 tag; by default mine.
-            People with an account get it in their own language
+          description: "The language of the mail, as a BCP 47 tag; by default mine.\
+            \ People with an account get it in their own language"
     JoinRequest:
       type: object
       required:
@@ -882,7 +985,7 @@ components:
       - askedAt
       properties:
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         handle:
           type: string
           examples:
@@ -894,16 +997,16 @@ components:
         avatar:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: The key of their picture, which is at /images/{key}
+          description: "The key of their picture, which is at /images/{key}"
         message:
           type: string
           examples:
           - I live on the third floor.
         askedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     Joining:
       type: string
       enum:
@@ -917,7 +1020,7 @@ components:
       - kid
       - use
       - alg
-      - n
+      - "n"
       - e
       properties:
         kty:
@@ -935,7 +1038,7 @@ components:
           type: string
           examples:
           - RS256
-        n:
+        "n":
           type: string
           description: The modulus
         e:
@@ -951,7 +1054,7 @@ components:
         keys:
           type: array
           items:
-            $ref: '#/components/schemas/JsonWebKey'
+            $ref: "#/components/schemas/JsonWebKey"
     Limits:
       type: object
       required:
@@ -970,8 +1073,8 @@ components:
           format: int32
     LimitsRequest:
       type: object
-      description: Where a limit is null or missing, that of the platform holds. What
-        a space has beyond a new limit stays.
+      description: "Where a limit is null or missing, that of the platform holds.\
+        \ What a space has beyond a new limit stays."
       properties:
         members:
           type: integer
@@ -1006,20 +1109,20 @@ components:
       - words
       properties:
         kind:
-          $ref: '#/components/schemas/LinkKind'
+          $ref: "#/components/schemas/LinkKind"
         address:
           type: string
           examples:
           - ada@example.org
           description: Where the link was sent to
         subjectId:
-          description: What it is about, such as an invitation
+          description: "What it is about, such as an invitation"
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
         expiresAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         fields:
           type: array
           items:
@@ -1028,19 +1131,19 @@ components:
         signInFields:
           type:
           - array
-          - 'null'
+          - "null"
           items:
             type: string
-          description: What has to be sent to POST /auth/login/link, which uses the
-            link and signs in; null if this link signs no one in
+          description: "What has to be sent to POST /auth/login/link, which uses the\
+            \ link and signs in; null if this link signs no one in"
         words:
           type: object
           additionalProperties:
             type: string
-          description: Words for the text of the page, such as handle
+          description: "Words for the text of the page, such as handle"
     LinkAnswers:
       type: object
-      description: Send the fields that the link asks for; without any, send {}.
+      description: "Send the fields that the link asks for; without any, send {}."
       properties:
         password:
           type: string
@@ -1061,8 +1164,8 @@ components:
           type: string
           examples:
           - en-GB
-          description: 'With a new account: the language of mails to you, as a BCP
-            47 tag'
+          description: "With a new account: the language of mails to you, as a BCP\
+            \ 47 tag"
     LinkIdentityRequest:
       type: object
       required:
@@ -1096,6 +1199,66 @@ components:
       - ACCEPT_INVITATION
       - SIGN_IN
       - BALLOT
+    LinkSignInRequest:
+      type: object
+      required:
+      - token
+      description: "GET /links/{token} names in signInFields what has to be sent beside\
+        \ the token."
+      properties:
+        token:
+          type: string
+          examples:
+          - the-token-from-the-mail
+          maxLength: 100
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+          description: For a new account; by default the name in the invitation
+        password:
+          type: string
+          minLength: 15
+          examples:
+          - notes upon the memoir by Menabrea
+          maxLength: 128
+          description: For a new account
+        locale:
+          type: string
+          examples:
+          - en-GB
+          description: For a new account; by default the language of the invitation
+    LinkSpace:
+      type: object
+      required:
+      - name
+      - visibility
+      properties:
+        name:
+          type: string
+          examples:
+          - Friends of Analytical Engines
+        visibility:
+          $ref: "#/components/schemas/Visibility"
+    LinkVoter:
+      type: object
+      required:
+      - id
+      - displayName
+      - locale
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        displayName:
+          type: string
+          examples:
+          - Ada Lovelace
+        locale:
+          type:
+          - string
+          - "null"
+          examples:
+          - en-GB
     LoginRequest:
       type: object
       required:
@@ -1110,8 +1273,8 @@ components:
         handle:
           type: string
           maxLength: 32
-          description: 'Only for an account whose address others hold: it has no address
-            to sign in by'
+          description: "Only for an account whose address others hold: it has no address\
+            \ to sign in by"
         password:
           type: string
           minLength: 1
@@ -1126,6 +1289,13 @@ components:
       - GIVEN_UP
       - TURNED_OFF
       - NO_ADDRESS
+    MailSignInOffer:
+      type: object
+      required:
+      - offered
+      properties:
+        offered:
+          type: boolean
     Member:
       type: object
       required:
@@ -1138,7 +1308,7 @@ components:
       - joinedAt
       properties:
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         handle:
           type: string
           examples:
@@ -1150,19 +1320,19 @@ components:
         avatar:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: The key of their picture, which is at /images/{key}
+          description: "The key of their picture, which is at /images/{key}"
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
         weight:
           type: string
           examples:
-          - '250'
-          pattern: ^(0|[1-9][0-9]{0,37})$
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
         joinedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     NewAuthenticatorApp:
       type: object
       required:
@@ -1173,12 +1343,12 @@ components:
           type: string
           examples:
           - JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP
-          description: To type into the app, if it cannot read the QR code
+          description: "To type into the app, if it cannot read the QR code"
         uri:
           type: string
           examples:
           - otpauth://totp/dao.example.org:ada?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=dao.example.org&algorithm=SHA1&digits=6&period=30
-          description: To show as a QR code, which the app reads
+          description: "To show as a QR code, which the app reads"
     NewPasskey:
       type: object
       required:
@@ -1186,13 +1356,13 @@ components:
       - recoveryCodes
       properties:
         passkey:
-          $ref: '#/components/schemas/Passkey'
+          $ref: "#/components/schemas/Passkey"
         recoveryCodes:
           type: array
           items:
             type: string
-          description: 'Shown once: keep them where you find them without your devices.
-            Empty if you still have some'
+          description: "Shown once: keep them where you find them without your devices.\
+            \ Empty if you still have some"
     NewProgramToken:
       type: object
       required:
@@ -1203,7 +1373,7 @@ components:
           type: string
           description: The secret. It is shown only now
         details:
-          $ref: '#/components/schemas/ProgramToken'
+          $ref: "#/components/schemas/ProgramToken"
     NoAmount:
       type: string
       enum:
@@ -1225,7 +1395,7 @@ components:
       - about
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         slug:
           type: string
           examples:
@@ -1255,7 +1425,7 @@ components:
       - appointedAt
       properties:
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         handle:
           type: string
           examples:
@@ -1271,13 +1441,13 @@ components:
         appointedBy:
           description: The operator who has appointed the person
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
         appointedAt:
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
     Operators:
       type: object
       required:
@@ -1286,7 +1456,7 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Operator'
+            $ref: "#/components/schemas/Operator"
     OwnInvitation:
       type: object
       required:
@@ -1298,17 +1468,17 @@ components:
       - expiresAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         space:
-          $ref: '#/components/schemas/OfferedSpace'
+          $ref: "#/components/schemas/OfferedSpace"
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
         weight:
           type: string
           examples:
-          - '250'
-          pattern: ^(0|[1-9][0-9]{0,37})$
-          description: If it is missing, the space gives the weight
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "If it is missing, the space gives the weight"
         message:
           type: string
           examples:
@@ -1319,9 +1489,9 @@ components:
           - Ada Lovelace
           description: Missing if a proposal decided it
         sentAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         expiresAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     OwnSpace:
       type: object
       required:
@@ -1331,16 +1501,16 @@ components:
       - joinedAt
       properties:
         space:
-          $ref: '#/components/schemas/Space'
+          $ref: "#/components/schemas/Space"
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
         weight:
           type: string
           examples:
-          - '250'
-          pattern: ^(0|[1-9][0-9]{0,37})$
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
         joinedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     PageAuditEntry:
       type: object
       required:
@@ -1350,11 +1520,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/AuditEntry'
+            $ref: "#/components/schemas/AuditEntry"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageBanView:
       type: object
       required:
@@ -1364,11 +1534,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Ban'
+            $ref: "#/components/schemas/Ban"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageIdentityView:
       type: object
       required:
@@ -1378,11 +1548,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Identity'
+            $ref: "#/components/schemas/Identity"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageInvitationView:
       type: object
       required:
@@ -1393,15 +1563,15 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Invitation'
+            $ref: "#/components/schemas/Invitation"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
         counts:
-          $ref: '#/components/schemas/InvitationCounts'
+          $ref: "#/components/schemas/InvitationCounts"
           type: object
-          description: Of all invitations of the space, whatever the page shows
+          description: "Of all invitations of the space, whatever the page shows"
     PageJoinRequestView:
       type: object
       required:
@@ -1411,11 +1581,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/JoinRequest'
+            $ref: "#/components/schemas/JoinRequest"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageMemberView:
       type: object
       required:
@@ -1425,11 +1595,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Member'
+            $ref: "#/components/schemas/Member"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageOwnInvitationView:
       type: object
       required:
@@ -1439,11 +1609,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/OwnInvitation'
+            $ref: "#/components/schemas/OwnInvitation"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageOwnSpaceView:
       type: object
       required:
@@ -1453,11 +1623,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/OwnSpace'
+            $ref: "#/components/schemas/OwnSpace"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PagePlatformAccount:
       type: object
       required:
@@ -1467,11 +1637,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/PlatformAccount'
+            $ref: "#/components/schemas/PlatformAccount"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PagePlatformSpace:
       type: object
       required:
@@ -1481,11 +1651,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/PlatformSpace'
+            $ref: "#/components/schemas/PlatformSpace"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageProgramTokenView:
       type: object
       required:
@@ -1495,11 +1665,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/ProgramToken'
+            $ref: "#/components/schemas/ProgramToken"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageSessionView:
       type: object
       required:
@@ -1509,11 +1679,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Session'
+            $ref: "#/components/schemas/Session"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     PageSpaceView:
       type: object
       required:
@@ -1523,11 +1693,11 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Space'
+            $ref: "#/components/schemas/Space"
         nextCursor:
           type:
           - string
-          - 'null'
+          - "null"
     Passkey:
       type: object
       required:
@@ -1538,20 +1708,20 @@ components:
       - lastUsedAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         name:
           type: string
           examples:
           - My phone
         synced:
           type: boolean
-          description: Whether it is also on other devices, or in a backup
+          description: "Whether it is also on other devices, or in a backup"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         lastUsedAt:
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
     PasskeyAlgorithm:
       type: object
       required:
@@ -1624,7 +1794,14 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/Passkey'
+            $ref: "#/components/schemas/Passkey"
+    PasswordState:
+      type: object
+      required:
+      - exists
+      properties:
+        exists:
+          type: boolean
     People:
       type: object
       required:
@@ -1633,7 +1810,7 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/PublicAccount'
+            $ref: "#/components/schemas/PublicAccount"
     PlatformAccount:
       type: object
       required:
@@ -1648,7 +1825,7 @@ components:
       - suspension
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         handle:
           type: string
           examples:
@@ -1660,18 +1837,18 @@ components:
         avatar:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: The key of their picture, which is at /images/{key}
+          description: "The key of their picture, which is at /images/{key}"
         emailConfirmed:
           type: boolean
-          description: Whether the person has proved to read the mail of their address.
-            If not, it may belong to another person
+          description: "Whether the person has proved to read the mail of their address.\
+            \ If not, it may belong to another person"
         status:
-          $ref: '#/components/schemas/AccountStatus'
+          $ref: "#/components/schemas/AccountStatus"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         spaces:
           type: integer
           format: int32
@@ -1679,9 +1856,9 @@ components:
         suspension:
           description: Why the account is suspended
           anyOf:
-          - $ref: '#/components/schemas/Suspension'
+          - $ref: "#/components/schemas/Suspension"
             type: object
-          - type: 'null'
+          - type: "null"
     PlatformSpace:
       type: object
       required:
@@ -1696,7 +1873,7 @@ components:
       - createdAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         slug:
           type: string
           examples:
@@ -1706,7 +1883,7 @@ components:
           examples:
           - Friends of Analytical Engines
         visibility:
-          $ref: '#/components/schemas/Visibility'
+          $ref: "#/components/schemas/Visibility"
         members:
           type: integer
           format: int32
@@ -1716,15 +1893,15 @@ components:
         closedReason:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - Sells watches.
         closedAt:
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     Power:
       type: object
       required:
@@ -1734,27 +1911,27 @@ components:
       - weight
       properties:
         spaceId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         userId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         at:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         weight:
           type: string
           examples:
-          - '250'
-          pattern: ^(0|[1-9][0-9]{0,37})$
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
         sources:
           type: array
           items:
-            $ref: '#/components/schemas/PowerSource'
+            $ref: "#/components/schemas/PowerSource"
           description: Where the weight comes from. Only with explain=true
         zeroBecause:
-          $ref: '#/components/schemas/ZeroReason'
+          $ref: "#/components/schemas/ZeroReason"
           type: string
           description: Why the own weight is 0. Only with explain=true
         delegated:
-          $ref: '#/components/schemas/DelegatedPower'
+          $ref: "#/components/schemas/DelegatedPower"
           type: object
           description: The weight that is delegated to others and comes from them.
             Only with explain=true
@@ -1767,21 +1944,21 @@ components:
       - setBy
       properties:
         source:
-          $ref: '#/components/schemas/WeightSource'
+          $ref: "#/components/schemas/WeightSource"
           type: string
           examples:
           - SET
         weight:
           type: string
           examples:
-          - '250'
-          pattern: ^(0|[1-9][0-9]{0,37})$
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
         since:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
           type: string
           description: Since when the member has this weight
         setBy:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
           type: string
           description: Who set it
     ProfileChange:
@@ -1808,10 +1985,10 @@ components:
         avatar:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          pattern: ^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$
+          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
           description: The key of a picture that was uploaded without a space. Null
             removes the picture
     ProgramAccess:
@@ -1836,7 +2013,7 @@ components:
           - 600
           description: Seconds
         scope:
-          $ref: '#/components/schemas/TokenScope'
+          $ref: "#/components/schemas/TokenScope"
     ProgramToken:
       type: object
       required:
@@ -1848,21 +2025,21 @@ components:
       - lastUsedAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         name:
           type: string
           examples:
           - Monthly report
         scope:
-          $ref: '#/components/schemas/TokenScope'
+          $ref: "#/components/schemas/TokenScope"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         expiresAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         lastUsedAt:
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
     ProgramTokenRequest:
       type: object
       required:
@@ -1881,29 +2058,29 @@ components:
       - threshold
       properties:
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
           type: string
           description: The lowest role that may publish proposals.
         actionsRole:
           type:
           - string
-          - 'null'
+          - "null"
           description: The lowest role that may publish proposals with actions. By
             default OWNER.
           anyOf:
-          - $ref: '#/components/schemas/Role'
-          - type: 'null'
+          - $ref: "#/components/schemas/Role"
+          - type: "null"
         threshold:
           type: string
           examples:
-          - '100'
-          pattern: ^(0|[1-9][0-9]{0,37})$
+          - "100"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
           description: The lowest own weight that an author needs immediately before
             publishing.
         openPerAuthor:
           type:
           - integer
-          - 'null'
+          - "null"
           format: int32
           description: How many undecided proposals an author may have.
           maximum: 10000
@@ -1911,7 +2088,7 @@ components:
         perAuthorPerDay:
           type:
           - integer
-          - 'null'
+          - "null"
           format: int32
           description: How many proposals an author may publish in 24 hours.
           maximum: 10000
@@ -1927,7 +2104,7 @@ components:
         name:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - Example Cooperative
           description: For the label of the button
@@ -1942,7 +2119,7 @@ components:
       - createdAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         handle:
           type: string
           examples:
@@ -1954,14 +2131,14 @@ components:
         avatar:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: The key of their picture, which is at /images/{key}
+          description: "The key of their picture, which is at /images/{key}"
         status:
-          $ref: '#/components/schemas/AccountStatus'
+          $ref: "#/components/schemas/AccountStatus"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     PublicKeyCredentialCreationOptionsJSON:
       type: object
       required:
@@ -1975,16 +2152,16 @@ components:
       - attestation
       properties:
         rp:
-          $ref: '#/components/schemas/PasskeyParty'
+          $ref: "#/components/schemas/PasskeyParty"
         user:
-          $ref: '#/components/schemas/PasskeyUser'
+          $ref: "#/components/schemas/PasskeyUser"
         challenge:
           type: string
           description: Base64url
         pubKeyCredParams:
           type: array
           items:
-            $ref: '#/components/schemas/PasskeyAlgorithm'
+            $ref: "#/components/schemas/PasskeyAlgorithm"
         timeout:
           type: integer
           format: int64
@@ -1994,10 +2171,10 @@ components:
         excludeCredentials:
           type: array
           items:
-            $ref: '#/components/schemas/PublicKeyCredentialDescriptorJSON'
-          description: 'My passkeys: a device that has one of them refuses another'
+            $ref: "#/components/schemas/PublicKeyCredentialDescriptorJSON"
+          description: "My passkeys: a device that has one of them refuses another"
         authenticatorSelection:
-          $ref: '#/components/schemas/PasskeySelection'
+          $ref: "#/components/schemas/PasskeySelection"
         attestation:
           type: string
           examples:
@@ -2045,7 +2222,7 @@ components:
         allowCredentials:
           type: array
           items:
-            $ref: '#/components/schemas/PublicKeyCredentialDescriptorJSON'
+            $ref: "#/components/schemas/PublicKeyCredentialDescriptorJSON"
           description: Empty if every passkey for this platform will do
         userVerification:
           type: string
@@ -2060,32 +2237,32 @@ components:
         end. Weight that I do not delegate counts only if I vote myself.
       properties:
         scope:
-          $ref: '#/components/schemas/DelegationScope'
+          $ref: "#/components/schemas/DelegationScope"
         delegates:
           type: array
           maxItems: 20
           items:
-            $ref: '#/components/schemas/DelegationShare'
+            $ref: "#/components/schemas/DelegationShare"
         expiresAt:
           type: string
           examples:
-          - 2027-01-01 00:00:00+00:00
+          - 2027-01-01T00:00:00Z
           description: When the delegations end. Without it they do not expire
     PutMemberRequest:
       type: object
-      description: Fields that are left out stay as they are. A new member has the
-        role MEMBER and weight 1 by default, or 0 in a space with joinWithoutWeight.
+      description: "Fields that are left out stay as they are. A new member has the\
+        \ role MEMBER and weight 1 by default, or 0 in a space with joinWithoutWeight."
       properties:
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
           type: string
           examples:
           - MODERATOR
         weight:
           type: string
           examples:
-          - '250'
-          pattern: ^(0|[1-9][0-9]{0,37})$
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
           description: A whole number of up to 38 digits
     ReasonRequest:
       type: object
@@ -2129,7 +2306,7 @@ components:
           examples:
           - charles
           maxLength: 32
-          pattern: ^[a-z0-9_-]{3,32}$
+          pattern: "^[a-z0-9_-]{3,32}$"
         displayName:
           type: string
           minLength: 1
@@ -2148,14 +2325,15 @@ components:
           type: string
           examples:
           - en-GB
-          description: The language of mails to you, as a BCP 47 tag. By default English
+          description: "The language of mails to you, as a BCP 47 tag. By default\
+            \ English"
     RegistrationResponseJSON:
       type: object
       required:
       - response
       properties:
         response:
-          $ref: '#/components/schemas/AuthenticatorAttestationResponseJSON'
+          $ref: "#/components/schemas/AuthenticatorAttestationResponseJSON"
     RemovalRequest:
       type: object
       required:
@@ -2202,7 +2380,7 @@ components:
       type: object
       required:
       - ticket
-      description: Send one of code, recoveryCode and credential.
+      description: "Send one of code, recoveryCode and credential."
       properties:
         ticket:
           type: string
@@ -2212,7 +2390,7 @@ components:
         code:
           type: string
           examples:
-          - '492039'
+          - "492039"
           maxLength: 20
           description: Of the authenticator app
         recoveryCode:
@@ -2221,10 +2399,10 @@ components:
           - 0k7m2-q9x4t
           maxLength: 40
         credential:
-          $ref: '#/components/schemas/AuthenticationResponseJSON'
+          $ref: "#/components/schemas/AuthenticationResponseJSON"
           type: object
-          description: What toJSON() of the PublicKeyCredential gives, which was asked
-            for with passkeyOptions
+          description: "What toJSON() of the PublicKeyCredential gives, which was\
+            \ asked for with passkeyOptions"
     SecondFactors:
       type: object
       required:
@@ -2257,7 +2435,7 @@ components:
       - expiresAt
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         current:
           type: boolean
           description: Whether this request belongs to it
@@ -2270,13 +2448,23 @@ components:
           examples:
           - 203.0.113.7
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         lastUsedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         expiresAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
           type: string
           description: Unless it is used before
+    SignInMailRequest:
+      type: object
+      required:
+      - email
+      properties:
+        email:
+          type: string
+          examples:
+          - ada@example.org
+          maxLength: 254
     SignOffSettings:
       type: object
       required:
@@ -2289,7 +2477,7 @@ components:
           maximum: 100
           minimum: 0
         role:
-          $ref: '#/components/schemas/Role'
+          $ref: "#/components/schemas/Role"
           type: string
           description: The lowest role that may sign.
     SignedIn:
@@ -2314,7 +2502,7 @@ components:
           - 600
           description: Seconds
         user:
-          $ref: '#/components/schemas/Account'
+          $ref: "#/components/schemas/Account"
     Space:
       type: object
       required:
@@ -2326,16 +2514,16 @@ components:
       - cover
       - visibility
       - joining
+      - ballotLinks
       - status
       - closed
       - closedReason
       - joinWithoutWeight
       - createdAt
       - updatedAt
-      - ballotLinks
       properties:
         id:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         slug:
           type: string
           examples:
@@ -2351,47 +2539,47 @@ components:
         logo:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          description: The key of a picture. It is at /images/{key}; that of a private
-            space has a signed address
+          description: "The key of a picture. It is at /images/{key}; that of a private\
+            \ space has a signed address"
         cover:
           type:
           - string
-          - 'null'
-          description: The key of a wide picture for the top of the page, like the
-            logo
+          - "null"
+          description: "The key of a wide picture for the top of the page, like the\
+            \ logo"
         visibility:
-          $ref: '#/components/schemas/Visibility'
+          $ref: "#/components/schemas/Visibility"
         joining:
-          $ref: '#/components/schemas/Joining'
+          $ref: "#/components/schemas/Joining"
+        ballotLinks:
+          type: boolean
+          description: Whether the personal link in a mail about a vote lets its holder
+            vote without signing in
         status:
-          $ref: '#/components/schemas/SpaceStatus'
+          $ref: "#/components/schemas/SpaceStatus"
         closed:
           type: boolean
-          description: Whether operators of the platform have closed the space. It
-            can be read as before, but has no new members, invitations, proposals
-            and comments
+          description: "Whether operators of the platform have closed the space. It\
+            \ can be read as before, but has no new members, invitations, proposals\
+            \ and comments"
         closedReason:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - Sells watches.
           description: Why it is closed
         joinWithoutWeight:
           type: boolean
-          description: Whether new members get weight 0 instead of 1, unless an admin
-            or their invitation names a weight
+          description: "Whether new members get weight 0 instead of 1, unless an admin\
+            \ or their invitation names a weight"
         createdAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
         updatedAt:
-          $ref: '#/components/schemas/Instant'
-        ballotLinks:
-          type: boolean
-          description: Whether the personal link in a mail about a vote lets its holder
-            vote without signing in
+          $ref: "#/components/schemas/Instant"
     SpaceChange:
       type: object
       description: Fields that are left out or null stay as they are. Only logo and
@@ -2412,37 +2600,37 @@ components:
           type: boolean
           description: Applies to those who join from now on
         visibility:
-          $ref: '#/components/schemas/Visibility'
+          $ref: "#/components/schemas/Visibility"
           type: string
           examples:
           - UNLISTED
         joining:
-          $ref: '#/components/schemas/Joining'
+          $ref: "#/components/schemas/Joining"
           type: string
           examples:
           - REQUEST
-        logo:
-          type:
-          - string
-          - 'null'
-          examples:
-          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          pattern: ^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$
-          description: The key of a picture that was uploaded to the space. Null removes
-            the logo
-        cover:
-          type:
-          - string
-          - 'null'
-          examples:
-          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
-          pattern: ^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$
-          description: A wide picture for the top of the page, like the logo
         ballotLinks:
           type: boolean
           examples:
           - false
           description: False requires a full sign-in to vote
+        logo:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
+          description: The key of a picture that was uploaded to the space. Null removes
+            the logo
+        cover:
+          type:
+          - string
+          - "null"
+          examples:
+          - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
+          pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
+          description: "A wide picture for the top of the page, like the logo"
     SpaceLimits:
       type: object
       required:
@@ -2453,27 +2641,27 @@ components:
       - defaults
       properties:
         spaceId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         members:
           type:
           - integer
-          - 'null'
+          - "null"
           format: int32
           description: null if that of the platform holds
         openProposals:
           type:
           - integer
-          - 'null'
+          - "null"
           format: int32
           description: null if that of the platform holds
         invitationsPerDay:
           type:
           - integer
-          - 'null'
+          - "null"
           format: int32
           description: null if that of the platform holds
         defaults:
-          $ref: '#/components/schemas/Limits'
+          $ref: "#/components/schemas/Limits"
           type: object
           description: The limits of the platform
     SpaceSettings:
@@ -2485,22 +2673,22 @@ components:
       - onlyByProposal
       properties:
         proposing:
-          $ref: '#/components/schemas/ProposingSettings'
+          $ref: "#/components/schemas/ProposingSettings"
         signOffs:
-          $ref: '#/components/schemas/SignOffSettings'
+          $ref: "#/components/schemas/SignOffSettings"
         timelock:
-          $ref: '#/components/schemas/TimelockSettings'
+          $ref: "#/components/schemas/TimelockSettings"
         defaultRules:
           type:
           - object
-          - 'null'
+          - "null"
           additionalProperties: {}
           description: Voting rules that differ from the defaults of the voting system.
         onlyByProposal:
           type: boolean
           description: Whether only proposals can change these settings.
         voting:
-          $ref: '#/components/schemas/VotingSettings'
+          $ref: "#/components/schemas/VotingSettings"
     SpaceSettingsVersion:
       type: object
       required:
@@ -2513,32 +2701,32 @@ components:
       - setAt
       properties:
         spaceId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         version:
           type: integer
           format: int64
-          description: Counts from 0, the version with the default settings.
+          description: "Counts from 0, the version with the default settings."
         sha256:
           type: string
           description: The SHA-256 hash of the canonical settings.
         settings:
-          $ref: '#/components/schemas/SpaceSettings'
+          $ref: "#/components/schemas/SpaceSettings"
         setBy:
           description: Who set them.
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
         proposalId:
           description: The proposal that changed them.
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
         setAt:
           anyOf:
-          - $ref: '#/components/schemas/Instant'
-          - type: 'null'
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
     SpaceStatus:
       type: string
       enum:
@@ -2558,11 +2746,11 @@ components:
       - sentence
       properties:
         about:
-          $ref: '#/components/schemas/Topic'
+          $ref: "#/components/schemas/Topic"
         sentence:
           type: string
           examples:
-          - People ask to join, and an owner or admin admits them.
+          - "People ask to join, and an owner or admin admits them."
     SpaceTemplateView:
       type: object
       required:
@@ -2575,7 +2763,7 @@ components:
       - choices
       properties:
         id:
-          $ref: '#/components/schemas/SpaceTemplate'
+          $ref: "#/components/schemas/SpaceTemplate"
           type: string
           description: Send it as template when you create a space.
         name:
@@ -2587,7 +2775,7 @@ components:
           examples:
           - A club or society whose members have one vote each.
         joining:
-          $ref: '#/components/schemas/Joining'
+          $ref: "#/components/schemas/Joining"
         durationSeconds:
           type: integer
           format: int64
@@ -2600,7 +2788,7 @@ components:
         choices:
           type: array
           items:
-            $ref: '#/components/schemas/SpaceTemplateChoice'
+            $ref: "#/components/schemas/SpaceTemplateChoice"
           description: Each choice in a sentence.
     SpaceTemplates:
       type: object
@@ -2610,7 +2798,7 @@ components:
         items:
           type: array
           items:
-            $ref: '#/components/schemas/SpaceTemplateView'
+            $ref: "#/components/schemas/SpaceTemplateView"
     Suspension:
       type: object
       required:
@@ -2625,11 +2813,11 @@ components:
         suspendedBy:
           description: The operator; null for an internal request
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
         suspendedAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
     TimelockSettings:
       type: object
       required:
@@ -2657,7 +2845,7 @@ components:
           type: array
           uniqueItems: true
           items:
-            $ref: '#/components/schemas/Role'
+            $ref: "#/components/schemas/Role"
     TokenScope:
       type: string
       enum:
@@ -2682,13 +2870,13 @@ components:
           type: string
           minLength: 1
           examples:
-          - '492039'
+          - "492039"
           maxLength: 20
-          description: Six digits, as the app shows
+          description: "Six digits, as the app shows"
     UUID:
       type: string
       format: uuid
-      pattern: '[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}'
+      pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
     UsedLink:
       type: object
       required:
@@ -2696,13 +2884,13 @@ components:
       - subjectId
       properties:
         kind:
-          $ref: '#/components/schemas/LinkKind'
+          $ref: "#/components/schemas/LinkKind"
         subjectId:
-          description: What it was about, such as an invitation
+          description: "What it was about, such as an invitation"
           anyOf:
-          - $ref: '#/components/schemas/UUID'
+          - $ref: "#/components/schemas/UUID"
             type: string
-          - type: 'null'
+          - type: "null"
     Visibility:
       type: string
       enum:
@@ -2715,17 +2903,17 @@ components:
         durationSeconds:
           type:
           - integer
-          - 'null'
+          - "null"
           format: int64
           examples:
           - 604800
-          description: How long a vote lasts, if its author chooses nothing else.
+          description: "How long a vote lasts, if its author chooses nothing else."
           maximum: 31622400
           minimum: 1
         timeZone:
           type:
           - string
-          - 'null'
+          - "null"
           examples:
           - Europe/Zurich
           description: The time zone in which the ends of votes are chosen and shown.
@@ -2738,9 +2926,9 @@ components:
       - unchanged
       properties:
         spaceId:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
         effectiveAt:
-          $ref: '#/components/schemas/Instant'
+          $ref: "#/components/schemas/Instant"
           type: string
           description: Since when the weights count
         changed:
@@ -2758,7 +2946,7 @@ components:
       type: object
       required:
       - weight
-      description: Exactly one of userId, handle and email
+      description: "Exactly one of userId, handle and email"
       properties:
         userId:
           type: string
@@ -2771,7 +2959,7 @@ components:
         weight:
           type: string
           examples:
-          - '250'
+          - "250"
     WeightSource:
       type: string
       enum:
@@ -2800,7 +2988,7 @@ components:
       properties:
         type:
           type: string
-          description: 'urn:rechain-dao:problem: and the code'
+          description: "urn:rechain-dao:problem: and the code"
         title:
           type: string
           description: The same for every occurrence
@@ -2809,7 +2997,7 @@ components:
           description: The HTTP status
         detail:
           type: string
-          description: What is wrong with this request, for people
+          description: "What is wrong with this request, for people"
         code:
           type: string
           enum:
@@ -2875,7 +3063,7 @@ components:
           - user-banned
           - user-is-operator
           - wrong-password
-          description: The stable code of the error, for programs
+          description: "The stable code of the error, for programs"
         traceId:
           type: string
           description: Finds the request in the logs
@@ -2891,198 +3079,14 @@ components:
             properties:
               field:
                 type: string
-                description: 'Where: a field, a parameter, a header, a line'
+                description: "Where: a field, a parameter, a header, a line"
               rule:
                 type: string
                 description: The stable name of the rule
               message:
                 type: string
-                description: What is wrong, for people
+                description: "What is wrong, for people"
           description: The rules that the request breaks
-    BallotAccess:
-      type: object
-      required:
-      - accessToken
-      - tokenType
-      - expiresIn
-      - voter
-      - space
-      properties:
-        accessToken:
-          type: string
-          description: Reads this proposal and casts a ballot on it, and nothing else
-        tokenType:
-          type: string
-          examples:
-          - Bearer
-        expiresIn:
-          type: integer
-          format: int64
-          examples:
-          - 600
-          description: Seconds
-        voter:
-          $ref: '#/components/schemas/LinkVoter'
-        space:
-          $ref: '#/components/schemas/LinkSpace'
-    BallotLinkRequest:
-      type: object
-      required:
-      - proposalId
-      - token
-      properties:
-        proposalId:
-          $ref: '#/components/schemas/UUID'
-        token:
-          type: string
-          examples:
-          - the-token-from-the-mail
-          maxLength: 100
-          description: 'What follows the # in the link'
-    CodeSignInRequest:
-      type: object
-      required:
-      - email
-      - code
-      properties:
-        email:
-          type: string
-          examples:
-          - ada@example.org
-          maxLength: 254
-        code:
-          type: string
-          examples:
-          - 1234 5678
-          maxLength: 32
-          description: Eight digits; other characters are ignored
-    FirstPasswordRequest:
-      type: object
-      required:
-      - newPassword
-      properties:
-        newPassword:
-          type: string
-          minLength: 15
-          examples:
-          - notes upon the memoir by Menabrea
-          maxLength: 128
-    LinkSignInRequest:
-      type: object
-      required:
-      - token
-      description: GET /links/{token} names in signInFields what has to be sent beside
-        the token.
-      properties:
-        token:
-          type: string
-          examples:
-          - the-token-from-the-mail
-          maxLength: 100
-        displayName:
-          type: string
-          examples:
-          - Ada Lovelace
-          description: For a new account; by default the name in the invitation
-        password:
-          type: string
-          minLength: 15
-          examples:
-          - notes upon the memoir by Menabrea
-          maxLength: 128
-          description: For a new account
-        locale:
-          type: string
-          examples:
-          - en-GB
-          description: For a new account; by default the language of the invitation
-    LinkSpace:
-      type: object
-      required:
-      - name
-      - visibility
-      properties:
-        name:
-          type: string
-          examples:
-          - Friends of Analytical Engines
-        visibility:
-          $ref: '#/components/schemas/Visibility'
-    LinkVoter:
-      type: object
-      required:
-      - id
-      - displayName
-      - locale
-      properties:
-        id:
-          $ref: '#/components/schemas/UUID'
-        displayName:
-          type: string
-          examples:
-          - Ada Lovelace
-        locale:
-          type:
-          - string
-          - 'null'
-          examples:
-          - en-GB
-    MailSignInOffer:
-      type: object
-      required:
-      - offered
-      properties:
-        offered:
-          type: boolean
-    PasswordState:
-      type: object
-      required:
-      - exists
-      properties:
-        exists:
-          type: boolean
-    SignInMailRequest:
-      type: object
-      required:
-      - email
-      properties:
-        email:
-          type: string
-          examples:
-          - ada@example.org
-          maxLength: 254
-    ElectorateSize:
-      type: object
-      required:
-      - members
-      - voters
-      - invitees
-      - inviteesWithWeight
-      properties:
-        members:
-          type: integer
-          format: int64
-          examples:
-          - 2
-        voters:
-          type: integer
-          format: int64
-          examples:
-          - 1
-          description: Members whose own weight is above 0
-        invitees:
-          type: integer
-          format: int64
-          examples:
-          - 5
-          description: People with an open invitation to their account or address
-        inviteesWithWeight:
-          type: integer
-          format: int64
-          examples:
-          - 5
-          description: 'Those of them whom the rule inviteesEligible counts: they
-            would get a weight above 0'
   securitySchemes:
     accessToken:
       description: The access token of a sign-in
@@ -3110,20 +3114,20 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: The key set
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/JsonWebKeySet'
-        '304':
+                $ref: "#/components/schemas/JsonWebKeySet"
+        "304":
           description: Not changed since the version in If-None-Match
-        '503':
-          description: 'unavailable: there are no keys yet'
+        "503":
+          description: "unavailable: there are no keys yet"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unavailable:
                   value:
@@ -3133,12 +3137,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3153,7 +3157,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/change-password:
     post:
       summary: Change my password
@@ -3164,17 +3168,17 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/ChangePasswordRequest'
+              $ref: "#/components/schemas/ChangePasswordRequest"
         required: true
       responses:
-        '204':
+        "204":
           description: Changed
-        '400':
-          description: 'malformed-request: the new password cannot be used'
+        "400":
+          description: "malformed-request: the new password cannot be used"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3184,12 +3188,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -3199,12 +3203,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 wrong-password:
                   value:
@@ -3214,12 +3218,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many failures, or overload'
+        "429":
+          description: "too-many-requests: too many failures, or overload"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -3229,12 +3233,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -3244,12 +3248,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -3264,32 +3268,32 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/confirm-password:
     post:
       summary: Enter my password again
-      description: For the next ten minutes, I can change my passkeys, authenticator
-        app and recovery codes in this session. A new session can do so for its first
-        ten minutes.
+      description: "For the next ten minutes, I can change my passkeys, authenticator\
+        \ app and recovery codes in this session. A new session can do so for its\
+        \ first ten minutes."
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/ConfirmPasswordRequest'
+              $ref: "#/components/schemas/ConfirmPasswordRequest"
         required: true
       responses:
-        '204':
+        "204":
           description: The password is right
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3299,12 +3303,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -3314,12 +3318,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 wrong-password:
                   value:
@@ -3329,12 +3333,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many failures, or overload'
+        "429":
+          description: "too-many-requests: too many failures, or overload"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -3344,12 +3348,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -3359,12 +3363,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -3379,32 +3383,32 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/forgot-password:
     post:
       summary: Send me a link to choose a new password
-      description: The response is the same whether the address has an account or
-        not. Only an account that has confirmed the address gets a mail. If yours
-        has not, register again with the address.
+      description: "The response is the same whether the address has an account or\
+        \ not. Only an account that has confirmed the address gets a mail. If yours\
+        \ has not, register again with the address."
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/ForgotPasswordRequest'
+              $ref: "#/components/schemas/ForgotPasswordRequest"
         required: true
       responses:
-        '202':
+        "202":
           description: Accepted
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3414,12 +3418,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many mails were asked for'
+        "429":
+          description: "too-many-requests: too many mails were asked for"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -3429,12 +3433,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -3444,12 +3448,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -3464,16 +3468,16 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/login:
     post:
       summary: Sign in
-      description: The response has the access token. The refresh token comes in an
-        HttpOnly cookie. Another cookie marks the device as known. A sign-in from
-        an unknown device is told to the holder by mail. If the account has a second
-        factor, the answer is 401 with the code second-factor-required. It has a ticket,
-        the methods that the account can use, and passkeyOptions if it has passkeys.
-        Go on at /auth/login/second-factor.
+      description: "The response has the access token. The refresh token comes in\
+        \ an HttpOnly cookie. Another cookie marks the device as known. A sign-in\
+        \ from an unknown device is told to the holder by mail. If the account has\
+        \ a second factor, the answer is 401 with the code second-factor-required.\
+        \ It has a ticket, the methods that the account can use, and passkeyOptions\
+        \ if it has passkeys. Go on at /auth/login/second-factor."
       tags:
       - auth
       requestBody:
@@ -3491,21 +3495,21 @@ paths:
                   email: charles@example.org
                   password: tea with the difference engine
             schema:
-              $ref: '#/components/schemas/LoginRequest'
+              $ref: "#/components/schemas/LoginRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SignedIn'
-        '400':
+                $ref: "#/components/schemas/SignedIn"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3515,13 +3519,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
-          description: 'invalid-credentials: unknown address or wrong password. second-factor-required:
-            the password is right, but not enough'
+        "401":
+          description: "invalid-credentials: unknown address or wrong password. second-factor-required:\
+            \ the password is right, but not enough"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invalid-credentials:
                   value:
@@ -3539,13 +3543,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: second-factor-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: account-suspended, with the reason. Only told after the right
-            password
+        "403":
+          description: "account-suspended, with the reason. Only told after the right\
+            \ password"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 account-suspended:
                   value:
@@ -3555,12 +3559,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: account-suspended
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many failures, or overload'
+        "429":
+          description: "too-many-requests: too many failures, or overload"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -3570,12 +3574,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -3585,12 +3589,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -3605,34 +3609,33 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-  /api/v1/auth/login/passkey:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/login/code:
     post:
-      summary: Sign in with a passkey
-      description: Send what toJSON() of the PublicKeyCredential gives. The response
-        is the same as after a sign-in by password. There is no second factor, because
-        the device has verified its holder.
+      summary: Sign in by the code in a mail
+      description: Answers as /auth/login does. Only the code of the newest mail counts.
+      operationId: signInByCode
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/AuthenticationResponseJSON'
+              $ref: "#/components/schemas/CodeSignInRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SignedIn'
-        '400':
+                $ref: "#/components/schemas/SignedIn"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3642,12 +3645,466 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
+          description: "invalid-code. second-factor-required: the code is right, but\
+            \ not enough"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-code:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-code
+                    title: "The code is wrong, was used or has expired"
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: invalid-code
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                second-factor-required:
+                  value:
+                    type: urn:rechain-dao:problem:second-factor-required
+                    title: The account needs a second factor after the password
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: second-factor-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: the operators have switched it off"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many failures"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/login/link:
+    post:
+      summary: Sign in by the link in a mail
+      description: "Answers as /auth/login does. Also takes the link of an invitation\
+        \ to a person without an account: it creates the account, makes its handle\
+        \ and accepts the invitation."
+      operationId: signInByLink
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LinkSignInRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: "second-factor-required: the link is right, but not enough"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                second-factor-required:
+                  value:
+                    type: urn:rechain-dao:problem:second-factor-required
+                    title: The account needs a second factor after the password
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: second-factor-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "full-sign-in-required: this link signs no one in"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                full-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:full-sign-in-required
+                    title: The link is not enough; sign in
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: full-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "invitation-closed, email-taken, handle-taken, space-closed,\
+            \ space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invitation-closed:
+                  value:
+                    type: urn:rechain-dao:problem:invitation-closed
+                    title: The invitation cannot be accepted any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                email-taken:
+                  value:
+                    type: urn:rechain-dao:problem:email-taken
+                    title: The e-mail address belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: email-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                handle-taken:
+                  value:
+                    type: urn:rechain-dao:problem:handle-taken
+                    title: The handle belongs to another account
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: handle-taken
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "410":
+          description: "link-closed, with state and kind"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                link-closed:
+                  value:
+                    type: urn:rechain-dao:problem:link-closed
+                    title: "The link was used before, has expired or was withdrawn"
+                    status: 410
+                    detail: Explains what is wrong with this request.
+                    code: link-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: hashing is overloaded"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/login/mail:
+    post:
+      summary: Send me a link and a code to sign in
+      description: "The response is the same whether the address has an account or\
+        \ not. Only an account that has confirmed the address gets a mail. Link and\
+        \ code work once, for 15 minutes."
+      operationId: sendSignInMail
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SignInMailRequest"
+        required: true
+      responses:
+        "202":
+          description: Accepted
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: the operators have switched it off"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many mails were asked for"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+    get:
+      summary: Whether I can sign in by mail
+      operationId: mailSignInOffer
+      tags:
+      - auth
+      responses:
+        "200":
+          description: The offer
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailSignInOffer"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/auth/login/passkey:
+    post:
+      summary: Sign in with a passkey
+      description: "Send what toJSON() of the PublicKeyCredential gives. The response\
+        \ is the same as after a sign-in by password. There is no second factor, because\
+        \ the device has verified its holder."
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AuthenticationResponseJSON"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
           description: invalid-passkey
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invalid-passkey:
                   value:
@@ -3657,12 +4114,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: invalid-passkey
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: account-suspended
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 account-suspended:
                   value:
@@ -3672,12 +4129,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: account-suspended
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -3687,12 +4144,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -3707,28 +4164,28 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/login/passkey/options:
     post:
       summary: Begin to sign in with a passkey
-      description: Pass the response to PublicKeyCredential.parseRequestOptionsFromJSON,
-        and its result to navigator.credentials.get. The challenge works once, for
-        ten minutes. The response is the same for everyone but for the challenge.
+      description: "Pass the response to PublicKeyCredential.parseRequestOptionsFromJSON,\
+        \ and its result to navigator.credentials.get. The challenge works once, for\
+        \ ten minutes. The response is the same for everyone but for the challenge."
       tags:
       - auth
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PublicKeyCredentialRequestOptionsJSON'
-        '409':
+                $ref: "#/components/schemas/PublicKeyCredentialRequestOptionsJSON"
+        "409":
           description: passkeys-unavailable
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 passkeys-unavailable:
                   value:
@@ -3738,12 +4195,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: passkeys-unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3758,33 +4215,33 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/login/second-factor:
     post:
       summary: Complete a sign-in with a second factor
-      description: Begin at /auth/login. Its ticket works once, for ten minutes. The
-        response is the same as there without a second factor.
+      description: "Begin at /auth/login. Its ticket works once, for ten minutes.\
+        \ The response is the same as there without a second factor."
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/SecondFactorRequest'
+              $ref: "#/components/schemas/SecondFactorRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SignedIn'
-        '400':
+                $ref: "#/components/schemas/SignedIn"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3794,13 +4251,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
-          description: 'invalid-second-factor: try again with the same ticket. sign-in-expired:
-            begin with the password again'
+        "401":
+          description: "invalid-second-factor: try again with the same ticket. sign-in-expired:\
+            \ begin with the password again"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invalid-second-factor:
                   value:
@@ -3818,12 +4275,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: sign-in-expired
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many failures, or overload'
+        "429":
+          description: "too-many-requests: too many failures, or overload"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -3833,12 +4290,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -3848,12 +4305,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -3868,12 +4325,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/logout:
     post:
       summary: Sign out
-      description: Ends the session of the access token, if the token is still valid,
-        and the session of the cookie. Can be repeated.
+      description: "Ends the session of the access token, if the token is still valid,\
+        \ and the session of the cookie. Can be repeated."
       tags:
       - auth
       parameters:
@@ -3882,14 +4339,14 @@ paths:
         in: header
         name: X-Requested-With
       responses:
-        '204':
+        "204":
           description: Signed out
-        '403':
-          description: 'forbidden: the request comes from another site'
+        "403":
+          description: "forbidden: the request comes from another site"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -3899,12 +4356,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3919,23 +4376,23 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/logout-everywhere:
     post:
       summary: Sign out everywhere
-      description: Ends all my sessions, also this one, and the links in mails by
-        which I can sign in or vote.
+      description: "Ends all my sessions, also this one, and the links in mails by\
+        \ which I can sign in or vote."
       tags:
       - auth
       responses:
-        '204':
+        "204":
           description: Signed out
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -3945,12 +4402,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -3960,12 +4417,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -3980,27 +4437,27 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/oidc:
     get:
-      summary: Whether I can sign in with a provider, and its name
+      summary: "Whether I can sign in with a provider, and its name"
       tags:
       - auth
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/ProviderOffer'
-        '400':
+                $ref: "#/components/schemas/ProviderOffer"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4015,28 +4472,28 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/oidc/begin:
     post:
       summary: Begin to sign in with the provider
-      description: The response has the address where you sign in, and a cookie that
-        ties it to your browser for ten minutes. The provider then sends you back
-        to /sign-in/callback with a code and a state. Finish with them and the cookie.
+      description: "The response has the address where you sign in, and a cookie that\
+        \ ties it to your browser for ten minutes. The provider then sends you back\
+        \ to /sign-in/callback with a code and a state. Finish with them and the cookie."
       tags:
       - auth
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/BegunSignIn'
-        '404':
-          description: 'not-found: there is no provider'
+                $ref: "#/components/schemas/BegunSignIn"
+        "404":
+          description: "not-found: there is no provider"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -4046,12 +4503,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
-          description: 'unavailable: the provider does not answer'
+        "503":
+          description: "unavailable: the provider does not answer"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unavailable:
                   value:
@@ -4061,12 +4518,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4081,34 +4538,34 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/oidc/finish:
     post:
       summary: Finish to sign in with the provider
-      description: The response is that of /auth/login. The first sign-in creates
-        an account, unless an account has confirmed the address that the provider
-        names. In that case, sign in to it, and add the identity at /users/me/identities.
+      description: "The response is that of /auth/login. The first sign-in creates\
+        \ an account, unless an account has confirmed the address that the provider\
+        \ names. In that case, sign in to it, and add the identity at /users/me/identities."
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/FinishSignInRequest'
+              $ref: "#/components/schemas/FinishSignInRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SignedIn'
-        '400':
+                $ref: "#/components/schemas/SignedIn"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4118,12 +4575,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
-          description: 'identity-not-proved: the provider refuses the code'
+        "401":
+          description: "identity-not-proved: the provider refuses the code"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 identity-not-proved:
                   value:
@@ -4133,12 +4590,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: identity-not-proved
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: account-suspended
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 account-suspended:
                   value:
@@ -4148,12 +4605,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: account-suspended
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: there is no provider'
+        "404":
+          description: "not-found: there is no provider"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -4163,12 +4620,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'email-taken: an account has confirmed your address'
+        "409":
+          description: "email-taken: an account has confirmed your address"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 email-taken:
                   value:
@@ -4178,29 +4635,29 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: email-taken
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '410':
-          description: 'sign-in-closed: it was finished, has expired or began in another
-            browser'
+        "410":
+          description: "sign-in-closed: it was finished, has expired or began in another\
+            \ browser"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 sign-in-closed:
                   value:
                     type: urn:rechain-dao:problem:sign-in-closed
-                    title: The sign-in was finished, has expired or began in another
-                      browser
+                    title: "The sign-in was finished, has expired or began in another\
+                      \ browser"
                     status: 410
                     detail: Explains what is wrong with this request.
                     code: sign-in-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
-          description: 'unavailable: the provider does not answer'
+        "503":
+          description: "unavailable: the provider does not answer"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unavailable:
                   value:
@@ -4210,12 +4667,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -4225,12 +4682,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -4245,28 +4702,28 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/passkey-options:
     post:
       summary: Begin to register a passkey
-      description: Pass the response to PublicKeyCredential.parseCreationOptionsFromJSON,
-        and its result to navigator.credentials.create. The challenge works once,
-        for ten minutes.
+      description: "Pass the response to PublicKeyCredential.parseCreationOptionsFromJSON,\
+        \ and its result to navigator.credentials.create. The challenge works once,\
+        \ for ten minutes."
       tags:
       - auth
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PublicKeyCredentialCreationOptionsJSON'
-        '401':
+                $ref: "#/components/schemas/PublicKeyCredentialCreationOptionsJSON"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -4276,12 +4733,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 recent-sign-in-required:
                   value:
@@ -4291,12 +4748,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
+        "409":
           description: passkeys-unavailable
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 passkeys-unavailable:
                   value:
@@ -4306,12 +4763,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: passkeys-unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4326,27 +4783,27 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/passkeys:
     get:
-      summary: My passkeys, newest first
+      summary: "My passkeys, newest first"
       tags:
       - auth
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Passkeys'
-        '401':
+                $ref: "#/components/schemas/Passkeys"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -4356,12 +4813,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -4371,12 +4828,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4391,36 +4848,36 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     post:
       summary: Register a passkey
-      description: The credential is what toJSON() of the new PublicKeyCredential
-        gives. I can sign in with the passkey alone. From now on, signing in by password
-        needs a second factor. The response has recovery codes if I have none left.
-        If the request is sent again, it has none.
+      description: "The credential is what toJSON() of the new PublicKeyCredential\
+        \ gives. I can sign in with the passkey alone. From now on, signing in by\
+        \ password needs a second factor. The response has recovery codes if I have\
+        \ none left. If the request is sent again, it has none."
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/AddPasskeyRequest'
+              $ref: "#/components/schemas/AddPasskeyRequest"
         required: true
       responses:
-        '201':
+        "201":
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/NewPasskey'
-        '400':
-          description: 'malformed-request: also if the passkey was not created for
-            /auth/passkey-options'
+                $ref: "#/components/schemas/NewPasskey"
+        "400":
+          description: "malformed-request: also if the passkey was not created for\
+            \ /auth/passkey-options"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4430,12 +4887,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -4445,12 +4902,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: passkey-taken, too-many-passkeys, passkeys-unavailable
+        "409":
+          description: "passkey-taken, too-many-passkeys, passkeys-unavailable"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 passkey-taken:
                   value:
@@ -4476,12 +4933,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: passkeys-unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: hashing is overloaded'
+        "429":
+          description: "too-many-requests: hashing is overloaded"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -4491,12 +4948,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -4506,12 +4963,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -4521,12 +4978,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -4541,7 +4998,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/passkeys/{id}:
@@ -4554,26 +5011,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/RenamePasskeyRequest'
+              $ref: "#/components/schemas/RenamePasskeyRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Passkey'
-        '400':
+                $ref: "#/components/schemas/Passkey"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4583,12 +5040,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -4598,12 +5055,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no passkey of mine'
+        "404":
+          description: "not-found: no passkey of mine"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -4613,12 +5070,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -4628,12 +5085,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -4643,12 +5100,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -4663,7 +5120,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     delete:
@@ -4675,16 +5132,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Removed
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -4694,12 +5151,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 recent-sign-in-required:
                   value:
@@ -4709,12 +5166,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no passkey of mine'
+        "404":
+          description: "not-found: no passkey of mine"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -4724,12 +5181,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'last-sign-in-method: you could not sign in any more'
+        "409":
+          description: "last-sign-in-method: you could not sign in any more"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 last-sign-in-method:
                   value:
@@ -4739,12 +5196,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-sign-in-method
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4759,50 +5216,43 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
-  /api/v1/auth/refresh:
-    post:
-      summary: Get the next access token
-      description: Exchanges the refresh token of the cookie for the next one. A token
-        can be used once. A second use ends the session, unless the same client sends
-        it right after the first.
+  /api/v1/auth/password:
+    get:
+      summary: Whether I have a password
+      operationId: passwordState
       tags:
       - auth
-      parameters:
-      - description: Any value. Clients that send neither Sec-Fetch-Site nor Origin
-          need it.
-        in: header
-        name: X-Requested-With
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SignedIn'
-        '401':
-          description: invalid-refresh-token
+                $ref: "#/components/schemas/PasswordState"
+        "401":
+          description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
-                invalid-refresh-token:
+                unauthenticated:
                   value:
-                    type: urn:rechain-dao:problem:invalid-refresh-token
-                    title: The session has ended; sign in again
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
                     status: 401
                     detail: Explains what is wrong with this request.
-                    code: invalid-refresh-token
+                    code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: the request comes from another site'
+        "403":
+          description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -4812,12 +5262,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4832,14 +5282,215 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Choose my first password
+      description: Needs a sign-in in the last ten minutes.
+      operationId: chooseFirstPassword
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FirstPasswordRequest"
+        required: true
+      responses:
+        "204":
+          description: Saved
+        "400":
+          description: "malformed-request: the password cannot be used"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: recent-sign-in-required
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:recent-sign-in-required
+                    title: Confirm your password first
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: recent-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: password-exists
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                password-exists:
+                  value:
+                    type: urn:rechain-dao:problem:password-exists
+                    title: The account has a password
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: password-exists
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: hashing is overloaded"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/auth/refresh:
+    post:
+      summary: Get the next access token
+      description: "Exchanges the refresh token of the cookie for the next one. A\
+        \ token can be used once. A second use ends the session, unless the same client\
+        \ sends it right after the first."
+      tags:
+      - auth
+      parameters:
+      - description: Any value. Clients that send neither Sec-Fetch-Site nor Origin
+          need it.
+        in: header
+        name: X-Requested-With
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "401":
+          description: invalid-refresh-token
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-refresh-token:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-refresh-token
+                    title: The session has ended; sign in again
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: invalid-refresh-token
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: the request comes from another site"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/register:
     post:
       summary: Register
-      description: Safe to repeat with the same Idempotency-Key. You get a mail with
-        a link that confirms your address. If another account holds the address without
-        having confirmed it, you get the address by confirming it; until then, sign
-        in by your handle.
+      description: "Safe to repeat with the same Idempotency-Key. You get a mail with\
+        \ a link that confirms your address. If another account holds the address\
+        \ without having confirmed it, you get the address by confirming it; until\
+        \ then, sign in by your handle."
       tags:
       - auth
       parameters:
@@ -4851,20 +5502,20 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/RegisterRequest'
+              $ref: "#/components/schemas/RegisterRequest"
         required: true
       responses:
-        '201':
+        "201":
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Account'
-        '400':
+                $ref: "#/components/schemas/Account"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -4874,12 +5525,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: email-taken, handle-taken
+        "409":
+          description: "email-taken, handle-taken"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 email-taken:
                   value:
@@ -4897,12 +5548,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: handle-taken
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '422':
+        "422":
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 idempotency-key-reused:
                   value:
@@ -4912,12 +5563,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: hashing is overloaded'
+        "429":
+          description: "too-many-requests: hashing is overloaded"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -4927,12 +5578,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -4942,12 +5593,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -4962,27 +5613,27 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/auth/second-factors:
     get:
       summary: My second factors
-      description: With a passkey or an authenticator app, signing in by password
-        needs a second factor.
+      description: "With a passkey or an authenticator app, signing in by password\
+        \ needs a second factor."
       tags:
       - auth
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SecondFactors'
-        '401':
+                $ref: "#/components/schemas/SecondFactors"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -4992,12 +5643,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -5007,12 +5658,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5027,7 +5678,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/second-factors/authenticator-app:
@@ -5036,14 +5687,14 @@ paths:
       tags:
       - auth
       responses:
-        '204':
+        "204":
           description: Removed
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -5053,12 +5704,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 recent-sign-in-required:
                   value:
@@ -5068,12 +5719,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: I have none'
+        "404":
+          description: "not-found: I have none"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -5083,12 +5734,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5103,7 +5754,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     post:
@@ -5113,18 +5764,18 @@ paths:
       tags:
       - auth
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/NewAuthenticatorApp'
-        '401':
+                $ref: "#/components/schemas/NewAuthenticatorApp"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -5134,12 +5785,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 recent-sign-in-required:
                   value:
@@ -5149,12 +5800,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5169,37 +5820,37 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/second-factors/authenticator-app/confirmation:
     post:
       summary: Confirm a new authenticator app
-      description: From now on, signing in by password needs a second factor. The
-        app replaces the one that you had. The response has recovery codes if you
-        have none left. Sending the same code again changes nothing, and shows no
-        recovery codes; get new ones if you have not seen them.
+      description: "From now on, signing in by password needs a second factor. The\
+        \ app replaces the one that you had. The response has recovery codes if you\
+        \ have none left. Sending the same code again changes nothing, and shows no\
+        \ recovery codes; get new ones if you have not seen them."
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/TotpCodeRequest'
+              $ref: "#/components/schemas/TotpCodeRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/RecoveryCodes'
-        '400':
-          description: 'malformed-request: the code is wrong, or it took too long'
+                $ref: "#/components/schemas/RecoveryCodes"
+        "400":
+          description: "malformed-request: the code is wrong, or it took too long"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5209,12 +5860,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -5224,12 +5875,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: hashing is overloaded'
+        "429":
+          description: "too-many-requests: hashing is overloaded"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -5239,12 +5890,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -5254,12 +5905,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -5269,12 +5920,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -5289,30 +5940,30 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/second-factors/recovery-codes:
     post:
       summary: Get new recovery codes
-      description: Ten codes, each of which works once in place of a passkey or an
-        authenticator app. They are shown only in this response. The old ones stop
-        working.
+      description: "Ten codes, each of which works once in place of a passkey or an\
+        \ authenticator app. They are shown only in this response. The old ones stop\
+        \ working."
       tags:
       - auth
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/RecoveryCodes'
-        '401':
+                $ref: "#/components/schemas/RecoveryCodes"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -5322,12 +5973,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: recent-sign-in-required
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 recent-sign-in-required:
                   value:
@@ -5337,12 +5988,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: recent-sign-in-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
+        "409":
           description: no-second-factor
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 no-second-factor:
                   value:
@@ -5352,12 +6003,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: no-second-factor
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: hashing is overloaded'
+        "429":
+          description: "too-many-requests: hashing is overloaded"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -5367,12 +6018,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5387,12 +6038,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/sessions:
     get:
-      summary: My open sessions, newest first
+      summary: "My open sessions, newest first"
       tags:
       - auth
       parameters:
@@ -5406,18 +6057,18 @@ paths:
           type: integer
           format: int32
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageSessionView'
-        '400':
+                $ref: "#/components/schemas/PageSessionView"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5427,12 +6078,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -5442,12 +6093,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -5462,7 +6113,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     delete:
@@ -5470,14 +6121,14 @@ paths:
       tags:
       - auth
       responses:
-        '204':
+        "204":
           description: Ended
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -5487,12 +6138,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -5502,12 +6153,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5522,7 +6173,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/sessions/{id}:
@@ -5535,16 +6186,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Ended
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -5554,12 +6205,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no open session of mine'
+        "404":
+          description: "not-found: no open session of mine"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -5569,12 +6220,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -5584,12 +6235,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5604,35 +6255,35 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/auth/token:
     post:
       summary: Get an access token for a program
-      description: 'Send it as Authorization: Bearer. When it has expired, come back
-        for the next one.'
+      description: "Send it as Authorization: Bearer. When it has expired, come back\
+        \ for the next one."
       tags:
       - auth
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/ProgramTokenRequest'
+              $ref: "#/components/schemas/ProgramTokenRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/ProgramAccess'
-        '400':
+                $ref: "#/components/schemas/ProgramAccess"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5642,27 +6293,27 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: invalid-program-token
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invalid-program-token:
                   value:
                     type: urn:rechain-dao:problem:invalid-program-token
-                    title: The token is unknown, has expired or was revoked
+                    title: "The token is unknown, has expired or was revoked"
                     status: 401
                     detail: Explains what is wrong with this request.
                     code: invalid-program-token
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -5672,12 +6323,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -5692,7 +6343,126 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
+  /api/v1/ballot-links:
+    post:
+      summary: Get an access token for one ballot
+      description: "Takes the personal link of a mail about a vote, as often as needed\
+        \ until the vote closes. This changes nothing."
+      operationId: openBallotLink
+      tags:
+      - links
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BallotLinkRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BallotAccess"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "full-sign-in-required: the space requires it, or the account\
+            \ has a second factor"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                full-sign-in-required:
+                  value:
+                    type: urn:rechain-dao:problem:full-sign-in-required
+                    title: The link is not enough; sign in
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: full-sign-in-required
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: not-found
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "410":
+          description: "link-closed, with state: EXPIRED if the vote is over, else\
+            \ REVOKED"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                link-closed:
+                  value:
+                    type: urn:rechain-dao:problem:link-closed
+                    title: "The link was used before, has expired or was withdrawn"
+                    status: 410
+                    detail: Explains what is wrong with this request.
+                    code: link-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /api/v1/invitation-links/{token}:
     get:
       summary: What an open link is for
@@ -5706,18 +6476,18 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/OwnInvitation'
-        '404':
-          description: 'not-found: no link that can still be used'
+                $ref: "#/components/schemas/OwnInvitation"
+        "404":
+          description: "not-found: no link that can still be used"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -5727,12 +6497,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5747,12 +6517,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
     post:
       summary: Join a space by an open link
-      description: Also takes the token of a link from a mail, and joins with the
-        account that I am signed in to. People who were removed from the space need
-        an invitation of their own.
+      description: "Also takes the token of a link from a mail, and joins with the\
+        \ account that I am signed in to. People who were removed from the space need\
+        \ an invitation of their own."
       tags:
       - invitations
       parameters:
@@ -5762,24 +6532,24 @@ paths:
         schema:
           type: string
       responses:
-        '201':
+        "201":
           description: Joined
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '200':
+                $ref: "#/components/schemas/Member"
+        "200":
           description: I was a member already
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '401':
+                $ref: "#/components/schemas/Member"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -5789,12 +6559,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -5804,13 +6574,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: invitation-closed, joining-by-invitation, user-banned, space-closed,
-            space-limit-reached
+        "409":
+          description: "invitation-closed, joining-by-invitation, user-banned, space-closed,\
+            \ space-limit-reached"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
                   value:
@@ -5852,12 +6622,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -5867,12 +6637,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5887,7 +6657,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/links/{token}:
@@ -5906,21 +6676,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/LinkAnswers'
+              $ref: "#/components/schemas/LinkAnswers"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/UsedLink'
-        '400':
-          description: 'malformed-request: the new password cannot be used'
+                $ref: "#/components/schemas/UsedLink"
+        "400":
+          description: "malformed-request: the new password cannot be used"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -5930,12 +6700,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -5945,12 +6715,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'email-taken: another account has confirmed the address meanwhile'
+        "409":
+          description: "email-taken: another account has confirmed the address meanwhile"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 email-taken:
                   value:
@@ -5960,27 +6730,27 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: email-taken
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '410':
-          description: link-closed, with state and kind
+        "410":
+          description: "link-closed, with state and kind"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 link-closed:
                   value:
                     type: urn:rechain-dao:problem:link-closed
-                    title: The link was used before, has expired or was withdrawn
+                    title: "The link was used before, has expired or was withdrawn"
                     status: 410
                     detail: Explains what is wrong with this request.
                     code: link-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: hashing is overloaded'
+        "429":
+          description: "too-many-requests: hashing is overloaded"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -5990,12 +6760,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -6005,12 +6775,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -6025,7 +6795,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
     get:
       summary: What a link from a mail is for
       description: This changes nothing.
@@ -6038,18 +6808,18 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Link'
-        '404':
+                $ref: "#/components/schemas/Link"
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -6059,27 +6829,27 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '410':
-          description: link-closed, with state and kind
+        "410":
+          description: "link-closed, with state and kind"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 link-closed:
                   value:
                     type: urn:rechain-dao:problem:link-closed
-                    title: The link was used before, has expired or was withdrawn
+                    title: "The link was used before, has expired or was withdrawn"
                     status: 410
                     detail: Explains what is wrong with this request.
                     code: link-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6094,11 +6864,11 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/operator/accounts:
     get:
-      summary: The accounts of the platform, newest first
-      description: For operators. Without a filter, all accounts.
+      summary: "The accounts of the platform, newest first"
+      description: "For operators. Without a filter, all accounts."
       tags:
       - operators
       parameters:
@@ -6112,7 +6882,7 @@ paths:
         in: query
         schema:
           type: string
-      - description: The whole handle, in any case
+      - description: "The whole handle, in any case"
         example: ada
         name: handle
         in: query
@@ -6121,29 +6891,29 @@ paths:
       - name: id
         in: query
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: limit
         in: query
         schema:
           type: integer
           format: int32
       - schema:
-          $ref: '#/components/schemas/AccountStatus'
+          $ref: "#/components/schemas/AccountStatus"
         name: status
         in: query
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PagePlatformAccount'
-        '400':
+                $ref: "#/components/schemas/PagePlatformAccount"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6153,12 +6923,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6168,12 +6938,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6188,16 +6958,16 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/operator/accounts/{userId}/suspension:
     put:
       summary: Suspend an account
-      description: For operators. The person is signed out everywhere within seconds,
-        and their programs lose their access. The reason is told by mail, and to who
-        signs in with the right password. Suspending the account again changes nothing;
-        the first reason stays.
+      description: "For operators. The person is signed out everywhere within seconds,\
+        \ and their programs lose their access. The reason is told by mail, and to\
+        \ who signs in with the right password. Suspending the account again changes\
+        \ nothing; the first reason stays."
       tags:
       - operators
       parameters:
@@ -6205,26 +6975,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/ReasonRequest'
+              $ref: "#/components/schemas/ReasonRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: Suspended
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PlatformAccount'
-        '400':
+                $ref: "#/components/schemas/PlatformAccount"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6234,12 +7004,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6249,12 +7019,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6264,12 +7034,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: there is no such account, or it was closed'
+        "404":
+          description: "not-found: there is no such account, or it was closed"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -6279,12 +7049,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'user-is-operator: dismiss the operator first'
+        "409":
+          description: "user-is-operator: dismiss the operator first"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 user-is-operator:
                   value:
@@ -6294,12 +7064,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: user-is-operator
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -6309,12 +7079,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -6329,14 +7099,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     delete:
       summary: Restore a suspended account
-      description: For operators. The person can sign in again, and is still a member
-        of their spaces. They have to create new tokens for their programs. Restoring
-        the account again changes nothing.
+      description: "For operators. The person can sign in again, and is still a member\
+        \ of their spaces. They have to create new tokens for their programs. Restoring\
+        \ the account again changes nothing."
       tags:
       - operators
       parameters:
@@ -6344,20 +7114,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: Restored
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PlatformAccount'
-        '401':
+                $ref: "#/components/schemas/PlatformAccount"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6367,12 +7137,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6382,12 +7152,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: there is no such account, or it was closed'
+        "404":
+          description: "not-found: there is no such account, or it was closed"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -6397,12 +7167,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6417,14 +7187,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/operator/audit-log:
     get:
-      summary: What operators did, and who got which role in a space, newest first
-      description: For operators. Entries are never changed, and deleted after 180
-        days.
+      summary: "What operators did, and who got which role in a space, newest first"
+      description: "For operators. Entries are never changed, and deleted after 180\
+        \ days."
       tags:
       - operators
       parameters:
@@ -6432,19 +7202,19 @@ paths:
         name: actorId
         in: query
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: cursor
         in: query
         schema:
           type: string
-      - description: The earliest time, inclusive
-        example: 2026-12-24 18:00:00+00:00
+      - description: "The earliest time, inclusive"
+        example: 2026-12-24T18:00:00Z
         name: from
         in: query
         schema:
           type: string
       - schema:
-          $ref: '#/components/schemas/AuditKind'
+          $ref: "#/components/schemas/AuditKind"
         name: kind
         in: query
       - name: limit
@@ -6456,9 +7226,9 @@ paths:
         name: spaceId
         in: query
         schema:
-          $ref: '#/components/schemas/UUID'
-      - description: The latest time, exclusive
-        example: 2026-12-25 18:00:00+00:00
+          $ref: "#/components/schemas/UUID"
+      - description: "The latest time, exclusive"
+        example: 2026-12-25T18:00:00Z
         name: until
         in: query
         schema:
@@ -6467,20 +7237,20 @@ paths:
         name: userId
         in: query
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageAuditEntry'
-        '400':
+                $ref: "#/components/schemas/PageAuditEntry"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6490,12 +7260,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6505,12 +7275,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6525,7 +7295,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/operator/operators:
@@ -6535,18 +7305,18 @@ paths:
       tags:
       - operators
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Operators'
-        '401':
+                $ref: "#/components/schemas/Operators"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6556,12 +7326,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6571,12 +7341,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6591,14 +7361,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/operator/operators/{userId}:
     delete:
       summary: Dismiss an operator
-      description: For operators, who can also dismiss themselves. It takes effect
-        at once. Doing it again changes nothing.
+      description: "For operators, who can also dismiss themselves. It takes effect\
+        \ at once. Doing it again changes nothing."
       tags:
       - operators
       parameters:
@@ -6606,16 +7376,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Dismissed
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6625,12 +7395,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6640,13 +7410,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'last-operator: appoint another one first; operator-by-configuration:
-            only a change of the configuration ends the role'
+        "409":
+          description: "last-operator: appoint another one first; operator-by-configuration:\
+            \ only a change of the configuration ends the role"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 last-operator:
                   value:
@@ -6664,12 +7434,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: operator-by-configuration
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6684,7 +7454,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     put:
@@ -6697,26 +7467,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '201':
+        "201":
           description: Appointed
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Operator'
-        '200':
+                $ref: "#/components/schemas/Operator"
+        "200":
           description: The person was an operator already
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Operator'
-        '401':
+                $ref: "#/components/schemas/Operator"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6726,12 +7496,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6741,12 +7511,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no active account has this id'
+        "404":
+          description: "not-found: no active account has this id"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -6756,12 +7526,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'state-conflict: there are as many operators as there can be'
+        "409":
+          description: "state-conflict: there are as many operators as there can be"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
                   value:
@@ -6771,12 +7541,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6791,18 +7561,18 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/operator/spaces:
     get:
-      summary: The spaces of the platform, newest first
-      description: For operators. Private spaces too, but nothing of what happens
-        in them.
+      summary: "The spaces of the platform, newest first"
+      description: "For operators. Private spaces too, but nothing of what happens\
+        \ in them."
       tags:
       - operators
       parameters:
-      - description: Only closed spaces, or only open ones
+      - description: "Only closed spaces, or only open ones"
         name: closed
         in: query
         schema:
@@ -6822,18 +7592,18 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PagePlatformSpace'
-        '400':
+                $ref: "#/components/schemas/PagePlatformSpace"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6843,12 +7613,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6858,12 +7628,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6878,12 +7648,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}:
     get:
-      summary: A space, also a private one
+      summary: "A space, also a private one"
       description: For operators.
       tags:
       - operators
@@ -6892,20 +7662,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PlatformSpace'
-        '401':
+                $ref: "#/components/schemas/PlatformSpace"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -6915,12 +7685,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -6930,12 +7700,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -6945,12 +7715,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -6965,7 +7735,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}/closure:
@@ -6979,20 +7749,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: Open
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PlatformSpace'
-        '401':
+                $ref: "#/components/schemas/PlatformSpace"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -7002,12 +7772,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -7017,12 +7787,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -7032,13 +7802,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '412':
-          description: 'precondition-failed: an owner has changed the space just now.
-            Try again'
+        "412":
+          description: "precondition-failed: an owner has changed the space just now.\
+            \ Try again"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-failed:
                   value:
@@ -7048,12 +7818,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7068,15 +7838,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     put:
       summary: Close a space
-      description: For operators. The space can be read as before and shows the reason,
-        but gets no new members, invitations, proposals and comments. Votes that were
-        published before go on. Closing it again changes nothing; the first reason
-        stays.
+      description: "For operators. The space can be read as before and shows the reason,\
+        \ but gets no new members, invitations, proposals and comments. Votes that\
+        \ were published before go on. Closing it again changes nothing; the first\
+        \ reason stays."
       tags:
       - operators
       parameters:
@@ -7084,26 +7854,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/ReasonRequest'
+              $ref: "#/components/schemas/ReasonRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: Closed
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PlatformSpace'
-        '400':
+                $ref: "#/components/schemas/PlatformSpace"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7113,12 +7883,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -7128,12 +7898,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -7143,12 +7913,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -7158,13 +7928,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '412':
-          description: 'precondition-failed: an owner has changed the space just now.
-            Try again'
+        "412":
+          description: "precondition-failed: an owner has changed the space just now.\
+            \ Try again"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-failed:
                   value:
@@ -7174,12 +7944,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -7189,12 +7959,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -7209,7 +7979,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}/limits:
@@ -7223,7 +7993,7 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: If-Match
         in: header
         schema:
@@ -7232,21 +8002,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/LimitsRequest'
+              $ref: "#/components/schemas/LimitsRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SpaceLimits'
-        '400':
+                $ref: "#/components/schemas/SpaceLimits"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7256,12 +8026,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -7271,12 +8041,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -7286,12 +8056,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -7301,13 +8071,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '412':
-          description: 'precondition-failed: the limits have changed since they were
-            read'
+        "412":
+          description: "precondition-failed: the limits have changed since they were\
+            \ read"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-failed:
                   value:
@@ -7317,12 +8087,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '428':
-          description: 'precondition-required: send If-Match'
+        "428":
+          description: "precondition-required: send If-Match"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-required:
                   value:
@@ -7332,12 +8102,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -7347,12 +8117,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -7367,7 +8137,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     get:
@@ -7381,20 +8151,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SpaceLimits'
-        '401':
+                $ref: "#/components/schemas/SpaceLimits"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -7404,12 +8174,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not an operator'
+        "403":
+          description: "forbidden: I am not an operator"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -7419,12 +8189,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -7434,12 +8204,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7454,7 +8224,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/space-templates:
@@ -7464,18 +8234,18 @@ paths:
       tags:
       - spaces
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SpaceTemplates'
-        '400':
+                $ref: "#/components/schemas/SpaceTemplates"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7490,11 +8260,11 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces:
     get:
-      summary: The public spaces, newest first
-      description: With q, only those whose name contains it.
+      summary: "The public spaces, newest first"
+      description: "With q, only those whose name contains it."
       tags:
       - spaces
       parameters:
@@ -7517,20 +8287,20 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageSpaceView'
-        '304':
+                $ref: "#/components/schemas/PageSpaceView"
+        "304":
           description: Not changed since the version in If-None-Match
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7545,7 +8315,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
     post:
       summary: Create a space
       description: I become its owner with weight 1. A template chooses who may join
@@ -7561,20 +8331,20 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/CreateSpaceRequest'
+              $ref: "#/components/schemas/CreateSpaceRequest"
         required: true
       responses:
-        '201':
+        "201":
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Space'
-        '400':
+                $ref: "#/components/schemas/Space"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7584,12 +8354,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -7599,12 +8369,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
+        "409":
           description: slug-taken
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 slug-taken:
                   value:
@@ -7614,12 +8384,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: slug-taken
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '422':
+        "422":
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 idempotency-key-reused:
                   value:
@@ -7629,12 +8399,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -7644,12 +8414,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -7659,12 +8429,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -7679,7 +8449,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}:
@@ -7702,21 +8472,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/SpaceChange'
+              $ref: "#/components/schemas/SpaceChange"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Space'
-        '400':
+                $ref: "#/components/schemas/Space"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7726,12 +8496,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -7741,12 +8511,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -7756,12 +8526,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -7771,12 +8541,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '412':
-          description: 'precondition-failed: the space has changed since it was read'
+        "412":
+          description: "precondition-failed: the space has changed since it was read"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-failed:
                   value:
@@ -7786,12 +8556,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '428':
-          description: 'precondition-required: send If-Match'
+        "428":
+          description: "precondition-required: send If-Match"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-required:
                   value:
@@ -7801,12 +8571,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -7816,12 +8586,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -7836,7 +8606,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     get:
@@ -7855,20 +8625,20 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Space'
-        '304':
+                $ref: "#/components/schemas/Space"
+        "304":
           description: Not changed since the version in If-None-Match
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -7878,12 +8648,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7898,10 +8668,10 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces/{idOrSlug}/bans:
     get:
-      summary: Who is banned from a space, oldest first
+      summary: "Who is banned from a space, oldest first"
       description: For owners and admins.
       tags:
       - spaces
@@ -7921,18 +8691,18 @@ paths:
           type: integer
           format: int32
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageBanView'
-        '400':
+                $ref: "#/components/schemas/PageBanView"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -7942,12 +8712,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -7957,12 +8727,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -7972,12 +8742,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -7992,14 +8762,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     post:
       summary: Ban a person from a space
-      description: For owners, and for admins if the person is no owner, admin or
-        guardian. A member is removed. The person is told the reason, and cannot join,
-        ask to join or be invited until the ban is lifted.
+      description: "For owners, and for admins if the person is no owner, admin or\
+        \ guardian. A member is removed. The person is told the reason, and cannot\
+        \ join, ask to join or be invited until the ban is lifted."
       tags:
       - spaces
       parameters:
@@ -8012,27 +8782,27 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/BanRequest'
+              $ref: "#/components/schemas/BanRequest"
         required: true
       responses:
-        '201':
+        "201":
           description: Banned
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Ban'
-        '200':
+                $ref: "#/components/schemas/Ban"
+        "200":
           description: The person was banned already; the first reason stays
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Ban'
-        '400':
+                $ref: "#/components/schemas/Ban"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8042,12 +8812,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -8057,12 +8827,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: my role does not allow this, or it is me'
+        "403":
+          description: "forbidden: my role does not allow this, or it is me"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -8072,12 +8842,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such user'
+        "404":
+          description: "not-found: no such space that I may see, or no such user"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -8087,12 +8857,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'last-owner: name another owner first'
+        "409":
+          description: "last-owner: name another owner first"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 last-owner:
                   value:
@@ -8102,12 +8872,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-owner
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -8117,12 +8887,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -8137,14 +8907,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/bans/{userId}:
     delete:
       summary: Lift a ban
-      description: For owners and admins. The person can be invited again, or ask
-        to join. Lifting it again changes nothing.
+      description: "For owners and admins. The person can be invited again, or ask\
+        \ to join. Lifting it again changes nothing."
       tags:
       - spaces
       parameters:
@@ -8157,16 +8927,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Lifted
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -8176,12 +8946,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -8191,13 +8961,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such person
-            in it'
+        "404":
+          description: "not-found: no such space that I may see, or no such person\
+            \ in it"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -8207,12 +8977,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8227,7 +8997,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/delegates:
@@ -8253,25 +9023,25 @@ paths:
         name: proposalId
         in: query
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - description: For proposals with this label
         name: topic
         in: query
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/DelegateList'
-        '400':
+                $ref: "#/components/schemas/DelegateList"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8281,12 +9051,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -8301,14 +9071,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces/{idOrSlug}/delegations:
     put:
       summary: Delegate my weight
-      description: 'Replaces all my delegations for one scope: the space, a topic
-        (a label of proposals) or one proposal. The narrowest scope counts. The change
-        affects votes that start later. If I vote myself, my own weight counts for
-        my ballot, even if a delegate has voted before.'
+      description: "Replaces all my delegations for one scope: the space, a topic\
+        \ (a label of proposals) or one proposal. The narrowest scope counts. The\
+        \ change affects votes that start later. If I vote myself, my own weight counts\
+        \ for my ballot, even if a delegate has voted before."
       tags:
       - delegations
       parameters:
@@ -8321,22 +9091,22 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/PutDelegationsRequest'
+              $ref: "#/components/schemas/PutDelegationsRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: All my delegations in this space
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Delegations'
-        '400':
-          description: 'malformed-request: for example more than my whole weight,
-            or a delegate named twice'
+                $ref: "#/components/schemas/Delegations"
+        "400":
+          description: "malformed-request: for example more than my whole weight,\
+            \ or a delegate named twice"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8346,12 +9116,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -8361,12 +9131,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: I am not a member'
+        "403":
+          description: "forbidden: I am not a member"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -8376,12 +9146,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -8391,12 +9161,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
+        "409":
           description: too-many-delegations
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-delegations:
                   value:
@@ -8406,12 +9176,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-delegations
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '422':
+        "422":
           description: delegate-not-a-member
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 delegate-not-a-member:
                   value:
@@ -8421,12 +9191,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: delegate-not-a-member
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -8436,12 +9206,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -8456,7 +9226,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     get:
@@ -8470,18 +9240,18 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Delegations'
-        '401':
+                $ref: "#/components/schemas/Delegations"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -8491,12 +9261,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -8506,12 +9276,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -8521,12 +9291,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8541,7 +9311,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/delegations/{delegateId}:
@@ -8556,21 +9326,21 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - name: idOrSlug
         in: path
         required: true
         schema:
           type: string
       responses:
-        '204':
+        "204":
           description: Taken back
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -8580,12 +9350,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -8595,12 +9365,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -8610,12 +9380,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8630,20 +9400,107 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/electorate:
+    get:
+      summary: How many people could vote if a vote began now
+      description: "For members. It has numbers only: no names and no addresses."
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ElectorateSize"
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: only members may"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitation-lists:
     post:
       summary: Invite many people at once
-      description: 'For owners, and for admins if they may give each of the roles.
-        Takes up to 5,000 lines. If one line is not valid, no invitation is sent.
-        The first line names the columns: one of userId, handle and email, and optionally
-        role, weight and message. With email, it can also have name and language (a
-        BCP 47 tag). Other columns are named in the response and otherwise ignored.
-        The table can have commas, semicolons or tabs, and be in UTF-8, UTF-16 or
-        Windows-1252, as spreadsheets save it. A list that is sent again invites only
-        those who are new in it.'
+      description: "For owners, and for admins if they may give each of the roles.\
+        \ Takes up to 5,000 lines. If one line is not valid, no invitation is sent.\
+        \ The first line names the columns: one of userId, handle and email, and optionally\
+        \ role, weight and message. With email, it can also have name and language\
+        \ (a BCP 47 tag). Other columns are named in the response and otherwise ignored.\
+        \ The table can have commas, semicolons or tabs, and be in UTF-8, UTF-16 or\
+        \ Windows-1252, as spreadsheets save it. A list that is sent again invites\
+        \ only those who are new in it."
       tags:
       - invitations
       parameters:
@@ -8659,29 +9516,26 @@ paths:
       requestBody:
         content:
           text/csv:
-            example: 'email,role,weight
-
+            example: |
+              email,role,weight
               ada@example.org,AUTHOR,1
-
               charles@example.org,,
-
-              '
             schema:
               type: string
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/InvitationList'
-        '400':
-          description: 'malformed-request: each error names its line'
+                $ref: "#/components/schemas/InvitationList"
+        "400":
+          description: "malformed-request: each error names its line"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8691,12 +9545,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -8706,12 +9560,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -8721,12 +9575,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -8736,12 +9590,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: space-closed, space-limit-reached
+        "409":
+          description: "space-closed, space-limit-reached"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 space-closed:
                   value:
@@ -8759,12 +9613,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
-          description: 'payload-too-large: more lines than a table may have'
+        "413":
+          description: "payload-too-large: more lines than a table may have"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -8774,12 +9628,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '422':
+        "422":
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 idempotency-key-reused:
                   value:
@@ -8789,12 +9643,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many mails today'
+        "429":
+          description: "too-many-requests: too many mails today"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -8804,12 +9658,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -8824,12 +9678,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations:
     get:
-      summary: The invitations of a space, newest first
+      summary: "The invitations of a space, newest first"
       description: For owners and admins. Also tells how many there are in each state.
       tags:
       - invitations
@@ -8850,27 +9704,27 @@ paths:
           format: int32
       - description: Only invitations in this state
         schema:
-          $ref: '#/components/schemas/InvitationState'
+          $ref: "#/components/schemas/InvitationState"
         name: state
         in: query
-      - description: With true, only invitations that have a mailProblem
+      - description: "With true, only invitations that have a mailProblem"
         name: undelivered
         in: query
         schema:
           type: boolean
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageInvitationView'
-        '400':
+                $ref: "#/components/schemas/PageInvitationView"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8880,12 +9734,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -8895,12 +9749,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -8910,12 +9764,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -8930,15 +9784,16 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     post:
-      summary: Invite a person, or make an open link
-      description: For owners and admins. Admins can only offer the roles MODERATOR,
-        AUTHOR and MEMBER. The person becomes a member by accepting, in the app or
-        by the link in the mail about it. Accounts without a confirmed address get
-        no mail. An invitation with another role or weight replaces the pending one.
+      summary: "Invite a person, or make an open link"
+      description: "For owners and admins. Admins can only offer the roles MODERATOR,\
+        \ AUTHOR and MEMBER. The person becomes a member by accepting, in the app\
+        \ or by the link in the mail about it. Accounts without a confirmed address\
+        \ get no mail. An invitation with another role or weight replaces the pending\
+        \ one."
       tags:
       - invitations
       parameters:
@@ -8955,27 +9810,27 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/InviteRequest'
+              $ref: "#/components/schemas/InviteRequest"
         required: true
       responses:
-        '201':
+        "201":
           description: Invited
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Invitation'
-        '200':
+                $ref: "#/components/schemas/Invitation"
+        "200":
           description: The same invitation is pending already; nothing was sent
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Invitation'
-        '400':
+                $ref: "#/components/schemas/Invitation"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -8985,12 +9840,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -9000,12 +9855,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: my role does not allow this'
+        "403":
+          description: "forbidden: my role does not allow this"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -9015,12 +9870,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such user'
+        "404":
+          description: "not-found: no such space that I may see, or no such user"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -9030,12 +9885,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: already-member, user-banned, space-closed, space-limit-reached
+        "409":
+          description: "already-member, user-banned, space-closed, space-limit-reached"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 already-member:
                   value:
@@ -9069,12 +9924,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '422':
+        "422":
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 idempotency-key-reused:
                   value:
@@ -9084,12 +9939,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many mails today'
+        "429":
+          description: "too-many-requests: too many mails today"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -9099,12 +9954,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -9114,12 +9969,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -9134,16 +9989,16 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/resend:
     post:
       summary: Send all pending invitations again
-      description: For owners, and for admins as far as they may offer the roles.
-        Those that were sent in the last ten minutes are left out, and so are open
-        links. Sends up to 5,000, and no more than the space may send in a day. Repeat
-        the request until the response says 0.
+      description: "For owners, and for admins as far as they may offer the roles.\
+        \ Those that were sent in the last ten minutes are left out, and so are open\
+        \ links. Sends up to 5,000, and no more than the space may send in a day.\
+        \ Repeat the request until the response says 0."
       tags:
       - invitations
       parameters:
@@ -9153,18 +10008,18 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/ResentInvitations'
-        '401':
+                $ref: "#/components/schemas/ResentInvitations"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -9174,12 +10029,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -9189,12 +10044,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -9204,12 +10059,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
+        "409":
           description: space-closed
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 space-closed:
                   value:
@@ -9219,12 +10074,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: the space may send no more today'
+        "429":
+          description: "too-many-requests: the space may send no more today"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -9234,12 +10089,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -9254,7 +10109,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/{invitationId}:
@@ -9273,16 +10128,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Revoked
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -9292,12 +10147,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: my role does not allow this'
+        "403":
+          description: "forbidden: my role does not allow this"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -9307,12 +10162,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such invitation'
+        "404":
+          description: "not-found: no such space that I may see, or no such invitation"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -9322,12 +10177,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'invitation-closed: it was answered'
+        "409":
+          description: "invitation-closed: it was answered"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
                   value:
@@ -9337,12 +10192,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: invitation-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -9357,15 +10212,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/{invitationId}/resend:
     post:
       summary: Send an invitation again
-      description: For owners and admins. It can be accepted as long as after it was
-        first sent, also if it has expired meanwhile. Links in earlier mails stop
-        working.
+      description: "For owners and admins. It can be accepted as long as after it\
+        \ was first sent, also if it has expired meanwhile. Links in earlier mails\
+        \ stop working."
       tags:
       - invitations
       parameters:
@@ -9378,20 +10233,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: Sent again
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Invitation'
-        '401':
+                $ref: "#/components/schemas/Invitation"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -9401,12 +10256,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: my role does not allow this'
+        "403":
+          description: "forbidden: my role does not allow this"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -9416,12 +10271,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such invitation'
+        "404":
+          description: "not-found: no such space that I may see, or no such invitation"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -9431,13 +10286,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'invitation-closed: it was answered or revoked; space-closed;
-            space-limit-reached'
+        "409":
+          description: "invitation-closed: it was answered or revoked; space-closed;\
+            \ space-limit-reached"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
                   value:
@@ -9463,12 +10318,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: it was sent a few minutes ago'
+        "429":
+          description: "too-many-requests: it was sent a few minutes ago"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -9478,12 +10333,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -9498,15 +10353,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join:
     post:
       summary: Join a space
-      description: I become a member with weight 1, or with the role and weight of
-        my invitation. Who had weight 0 before gets 0 again, and so does everyone
-        in a space with joinWithoutWeight. Joining again changes nothing.
+      description: "I become a member with weight 1, or with the role and weight of\
+        \ my invitation. Who had weight 0 before gets 0 again, and so does everyone\
+        \ in a space with joinWithoutWeight. Joining again changes nothing."
       tags:
       - spaces
       parameters:
@@ -9520,24 +10375,24 @@ paths:
         schema:
           type: string
       responses:
-        '201':
+        "201":
           description: Joined
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '200':
+                $ref: "#/components/schemas/Member"
+        "200":
           description: I was a member already
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '401':
+                $ref: "#/components/schemas/Member"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -9547,13 +10402,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see. The owners of a private
-            space add its members'
+        "404":
+          description: "not-found: no space that I may see. The owners of a private\
+            \ space add its members"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -9563,13 +10418,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'joining-by-request, joining-by-invitation, user-banned: the
-            space does not let everyone join; space-closed, space-limit-reached'
+        "409":
+          description: "joining-by-request, joining-by-invitation, user-banned: the\
+            \ space does not let everyone join; space-closed, space-limit-reached"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 joining-by-request:
                   value:
@@ -9611,12 +10466,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '422':
+        "422":
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 idempotency-key-reused:
                   value:
@@ -9626,12 +10481,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -9641,12 +10496,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -9661,12 +10516,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests:
     get:
-      summary: Who waits to join a space, oldest first
+      summary: "Who waits to join a space, oldest first"
       description: For owners and admins.
       tags:
       - spaces
@@ -9686,18 +10541,18 @@ paths:
           type: integer
           format: int32
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageJoinRequestView'
-        '400':
+                $ref: "#/components/schemas/PageJoinRequestView"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -9707,12 +10562,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -9722,12 +10577,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -9737,12 +10592,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -9757,13 +10612,13 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     post:
       summary: Ask to join a space
-      description: For spaces whose joining is REQUEST, and for people who were removed
-        from an open one. Its owners and admins decide. Asking again changes nothing.
+      description: "For spaces whose joining is REQUEST, and for people who were removed\
+        \ from an open one. Its owners and admins decide. Asking again changes nothing."
       tags:
       - spaces
       parameters:
@@ -9776,27 +10631,27 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/AskRequest'
+              $ref: "#/components/schemas/AskRequest"
         required: true
       responses:
-        '201':
+        "201":
           description: Asked
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/JoinRequest'
-        '200':
+                $ref: "#/components/schemas/JoinRequest"
+        "200":
           description: My earlier request waits for a decision
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/JoinRequest'
-        '400':
+                $ref: "#/components/schemas/JoinRequest"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -9806,12 +10661,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -9821,12 +10676,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -9836,13 +10691,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'already-member, user-banned, joining-by-invitation, space-closed,
-            or state-conflict: everyone can join at once'
+        "409":
+          description: "already-member, user-banned, joining-by-invitation, space-closed,\
+            \ or state-conflict: everyone can join at once"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 already-member:
                   value:
@@ -9884,12 +10739,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -9899,12 +10754,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -9914,12 +10769,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -9934,7 +10789,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/me:
@@ -9950,14 +10805,14 @@ paths:
         schema:
           type: string
       responses:
-        '204':
+        "204":
           description: Withdrawn
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -9967,12 +10822,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -9982,12 +10837,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -9997,12 +10852,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10017,14 +10872,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/{userId}/admit:
     post:
       summary: Admit a person who has asked to join
-      description: For owners and admins. Admins can only give the roles MODERATOR,
-        AUTHOR and MEMBER.
+      description: "For owners and admins. Admins can only give the roles MODERATOR,\
+        \ AUTHOR and MEMBER."
       tags:
       - spaces
       parameters:
@@ -10037,32 +10892,32 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/AdmitRequest'
+              $ref: "#/components/schemas/AdmitRequest"
         required: true
       responses:
-        '201':
+        "201":
           description: Admitted
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '200':
+                $ref: "#/components/schemas/Member"
+        "200":
           description: The person was admitted before; their role and weight stay
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '400':
+                $ref: "#/components/schemas/Member"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10072,12 +10927,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -10087,12 +10942,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: my role does not allow this'
+        "403":
+          description: "forbidden: my role does not allow this"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -10102,12 +10957,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such request'
+        "404":
+          description: "not-found: no such space that I may see, or no such request"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10117,12 +10972,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: space-closed, space-limit-reached
+        "409":
+          description: "space-closed, space-limit-reached"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 space-closed:
                   value:
@@ -10140,12 +10995,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -10155,12 +11010,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -10175,14 +11030,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/{userId}/refuse:
     post:
       summary: Refuse a person who has asked to join
-      description: For owners and admins. The person can ask again. To prevent it,
-        ban them.
+      description: "For owners and admins. The person can ask again. To prevent it,\
+        \ ban them."
       tags:
       - spaces
       parameters:
@@ -10195,16 +11050,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Refused
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -10214,12 +11069,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -10229,12 +11084,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such request'
+        "404":
+          description: "not-found: no such space that I may see, or no such request"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10244,12 +11099,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10264,7 +11119,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/leave:
@@ -10280,14 +11135,14 @@ paths:
         schema:
           type: string
       responses:
-        '204':
+        "204":
           description: Left
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -10297,12 +11152,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10312,12 +11167,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'last-owner: name another owner first'
+        "409":
+          description: "last-owner: name another owner first"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 last-owner:
                   value:
@@ -10327,12 +11182,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-owner
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -10342,12 +11197,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10362,13 +11217,13 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/members:
     get:
-      summary: The members of a space, by id
-      description: With q, only those whose name or handle contains it.
+      summary: "The members of a space, by id"
+      description: "With q, only those whose name or handle contains it."
       tags:
       - spaces
       parameters:
@@ -10392,18 +11247,18 @@ paths:
         schema:
           type: string
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageMemberView'
-        '400':
+                $ref: "#/components/schemas/PageMemberView"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10413,12 +11268,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10433,15 +11288,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces/{idOrSlug}/members/export:
     get:
-      summary: All members of a space as a table, for spreadsheets
-      description: With roles, weights, and since when they are members, sorted by
-        id. Owners and admins also get the addresses that members have confirmed.
-        The CSV can be changed and sent to /spaces/{idOrSlug}/weights. The SHA-256
-        of the file follows it in the trailer Repr-Digest. In CSV, an apostrophe is
-        put before text that a spreadsheet would calculate.
+      summary: "All members of a space as a table, for spreadsheets"
+      description: "With roles, weights, and since when they are members, sorted by\
+        \ id. Owners and admins also get the addresses that members have confirmed.\
+        \ The CSV can be changed and sent to /spaces/{idOrSlug}/weights. The SHA-256\
+        \ of the file follows it in the trailer Repr-Digest. In CSV, an apostrophe\
+        \ is put before text that a spreadsheet would calculate."
       operationId: exportMembers
       tags:
       - spaces
@@ -10460,7 +11315,7 @@ paths:
         name: format
         in: query
       responses:
-        '200':
+        "200":
           description: The file
           content:
             text/csv:
@@ -10470,12 +11325,12 @@ paths:
               schema:
                 type: string
                 format: binary
-        '400':
-          description: 'malformed-request: format'
+        "400":
+          description: "malformed-request: format"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10485,12 +11340,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10505,13 +11360,13 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces/{idOrSlug}/members/export/checksum:
     get:
       summary: The SHA-256 of the exported members
-      description: A line for `sha256sum --check`. It stays the same until a member
-        changes. Owners and admins get another one than other callers, because their
-        file has addresses.
+      description: "A line for `sha256sum --check`. It stays the same until a member\
+        \ changes. Owners and admins get another one than other callers, because their\
+        \ file has addresses."
       operationId: membersChecksum
       tags:
       - spaces
@@ -10530,18 +11385,18 @@ paths:
         name: format
         in: query
       responses:
-        '200':
+        "200":
           description: The checksum and the name of the file
           content:
             text/plain:
               schema:
                 type: string
-        '400':
-          description: 'malformed-request: format'
+        "400":
+          description: "malformed-request: format"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10551,12 +11406,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10571,14 +11426,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces/{idOrSlug}/members/{userId}:
     put:
       summary: Set the role and weight of a member
-      description: For owners and admins. Admins can only give and change the roles
-        MODERATOR, AUTHOR and MEMBER, and not their own. A user who never was a member
-        becomes one. One who has left, was removed or has declined an invitation gets
-        an invitation instead. The weight counts from now on.
+      description: "For owners and admins. Admins can only give and change the roles\
+        \ MODERATOR, AUTHOR and MEMBER, and not their own. A user who never was a\
+        \ member becomes one. One who has left, was removed or has declined an invitation\
+        \ gets an invitation instead. The weight counts from now on."
       tags:
       - spaces
       parameters:
@@ -10591,38 +11446,38 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/PutMemberRequest'
+              $ref: "#/components/schemas/PutMemberRequest"
         required: true
       responses:
-        '200':
+        "200":
           description: Changed
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '201':
+                $ref: "#/components/schemas/Member"
+        "201":
           description: Added
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '202':
-          description: 'Invited: the user becomes a member by accepting'
+                $ref: "#/components/schemas/Member"
+        "202":
+          description: "Invited: the user becomes a member by accepting"
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Invitation'
-        '400':
+                $ref: "#/components/schemas/Invitation"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10632,12 +11487,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -10647,12 +11502,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: my role does not allow this'
+        "403":
+          description: "forbidden: my role does not allow this"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -10662,12 +11517,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such user'
+        "404":
+          description: "not-found: no such space that I may see, or no such user"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10677,13 +11532,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'last-owner: name another owner first; user-banned: lift the
-            ban first; space-closed; space-limit-reached'
+        "409":
+          description: "last-owner: name another owner first; user-banned: lift the\
+            \ ban first; space-closed; space-limit-reached"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 last-owner:
                   value:
@@ -10717,12 +11572,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -10732,12 +11587,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -10752,15 +11607,15 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     delete:
       summary: Remove a member
-      description: For owners, and for admins if the member is a MODERATOR, AUTHOR
-        or MEMBER. The weight is 0 from now on. The person is told the reason, and
-        comes back only by an invitation or a request that is admitted. Removing them
-        again changes nothing.
+      description: "For owners, and for admins if the member is a MODERATOR, AUTHOR\
+        \ or MEMBER. The weight is 0 from now on. The person is told the reason, and\
+        \ comes back only by an invitation or a request that is admitted. Removing\
+        \ them again changes nothing."
       tags:
       - spaces
       parameters:
@@ -10773,22 +11628,22 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/RemovalRequest'
+              $ref: "#/components/schemas/RemovalRequest"
         required: true
       responses:
-        '204':
+        "204":
           description: Removed
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10798,12 +11653,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -10813,13 +11668,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: my role does not allow this, or it is me. To go,
-            leave'
+        "403":
+          description: "forbidden: my role does not allow this, or it is me. To go,\
+            \ leave"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -10829,12 +11684,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no such space that I may see, or no such member'
+        "404":
+          description: "not-found: no such space that I may see, or no such member"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10844,12 +11699,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'last-owner: name another owner first'
+        "409":
+          description: "last-owner: name another owner first"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 last-owner:
                   value:
@@ -10859,12 +11714,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-owner
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -10874,12 +11729,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -10894,12 +11749,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/power/{userId}:
     get:
-      summary: The weight of a member in a space, and its reasons
+      summary: "The weight of a member in a space, and its reasons"
       tags:
       - spaces
       parameters:
@@ -10912,9 +11767,9 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       - description: An instant in the past. By default it is now
-        example: 2026-02-28 12:00:00+00:00
+        example: 2026-02-28T12:00:00Z
         name: at
         in: query
         schema:
@@ -10923,17 +11778,17 @@ paths:
         in: query
         schema:
           type: boolean
-      - description: The proposal that the weight is for. Delegations for this proposal
-          alone count too. Give its labels as topic, otherwise delegations for a topic
-          do not count
+      - description: "The proposal that the weight is for. Delegations for this proposal\
+          \ alone count too. Give its labels as topic, otherwise delegations for a\
+          \ topic do not count"
         name: proposalId
         in: query
         schema:
-          $ref: '#/components/schemas/UUID'
-      - description: 'A label of the proposal that the weight is for. Repeat the parameter
-          for each label, in the order of the proposal: the first label with a delegation
-          counts. Labels must be given even if proposalId is, because another service
-          stores them'
+          $ref: "#/components/schemas/UUID"
+      - description: "A label of the proposal that the weight is for. Repeat the parameter\
+          \ for each label, in the order of the proposal: the first label with a delegation\
+          \ counts. Labels must be given even if proposalId is, because another service\
+          \ stores them"
         name: topic
         in: query
         schema:
@@ -10942,18 +11797,18 @@ paths:
           items:
             type: string
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Power'
-        '400':
-          description: 'malformed-request: the time cannot be read or has not passed'
+                $ref: "#/components/schemas/Power"
+        "400":
+          description: "malformed-request: the time cannot be read or has not passed"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -10963,12 +11818,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -10983,7 +11838,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces/{idOrSlug}/settings:
     get:
       summary: The governance settings of a space
@@ -11003,18 +11858,18 @@ paths:
           format: int64
           minimum: 0
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SpaceSettingsVersion'
-        '400':
+                $ref: "#/components/schemas/SpaceSettingsVersion"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11024,12 +11879,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see, or no such version'
+        "404":
+          description: "not-found: no space that I may see, or no such version"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -11044,11 +11899,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
     put:
       summary: Change the governance settings of a space
-      description: For its owners and admins, unless only proposals may change the
-        settings. Published proposals keep the settings that were valid at that time.
+      description: "For its owners and admins, unless only proposals may change the\
+        \ settings. Published proposals keep the settings that were valid at that\
+        \ time."
       tags:
       - spaces
       parameters:
@@ -11065,21 +11921,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/SpaceSettings'
+              $ref: "#/components/schemas/SpaceSettings"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/SpaceSettingsVersion'
-        '400':
+                $ref: "#/components/schemas/SpaceSettingsVersion"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11089,12 +11945,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -11104,12 +11960,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -11119,12 +11975,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -11134,13 +11990,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'settings-by-proposal-only, or settings-unusable: no member
-            could publish a proposal with them'
+        "409":
+          description: "settings-by-proposal-only, or settings-unusable: no member\
+            \ could publish a proposal with them"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 settings-by-proposal-only:
                   value:
@@ -11158,13 +12014,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: settings-unusable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '412':
-          description: 'precondition-failed: the settings have changed since they
-            were read'
+        "412":
+          description: "precondition-failed: the settings have changed since they\
+            \ were read"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-failed:
                   value:
@@ -11174,12 +12030,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '428':
-          description: 'precondition-required: send If-Match'
+        "428":
+          description: "precondition-required: send If-Match"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-required:
                   value:
@@ -11189,12 +12045,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -11204,12 +12060,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -11224,20 +12080,20 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/weights:
     post:
       summary: Set many weights at once
-      description: 'For owners, and for admins if they may set each of the weights.
-        Takes up to 50,000 lines. If one line is not valid, nothing is imported. The
-        first line of CSV names the columns: weight, and one of userId, handle and
-        email. Other columns are ignored. JSON is an array of objects with the same
-        names. Every line must name a member, and an address counts only if the member
-        has confirmed it. CSV can have commas, semicolons or tabs, and be in UTF-8,
-        UTF-16 or Windows-1252, as spreadsheets save it. Its type can also be text/plain,
-        text/tab-separated-values or application/vnd.ms-excel.'
+      description: "For owners, and for admins if they may set each of the weights.\
+        \ Takes up to 50,000 lines. If one line is not valid, nothing is imported.\
+        \ The first line of CSV names the columns: weight, and one of userId, handle\
+        \ and email. Other columns are ignored. JSON is an array of objects with the\
+        \ same names. Every line must name a member, and an address counts only if\
+        \ the member has confirmed it. CSV can have commas, semicolons or tabs, and\
+        \ be in UTF-8, UTF-16 or Windows-1252, as spreadsheets save it. Its type can\
+        \ also be text/plain, text/tab-separated-values or application/vnd.ms-excel."
       tags:
       - spaces
       parameters:
@@ -11253,13 +12109,10 @@ paths:
       requestBody:
         content:
           text/csv:
-            example: 'handle,weight
-
+            example: |
+              handle,weight
               ada,250
-
               charles,100
-
-              '
             schema:
               type: string
           application/json:
@@ -11267,21 +12120,21 @@ paths:
               type: array
               maxItems: 50000
               items:
-                $ref: '#/components/schemas/WeightItem'
+                $ref: "#/components/schemas/WeightItem"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/WeightImport'
-        '400':
-          description: 'malformed-request: each error names its line'
+                $ref: "#/components/schemas/WeightImport"
+        "400":
+          description: "malformed-request: each error names its line"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11291,12 +12144,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -11306,12 +12159,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only owners and admins may'
+        "403":
+          description: "forbidden: only owners and admins may"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -11321,12 +12174,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
+        "404":
+          description: "not-found: no space that I may see"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -11336,12 +12189,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
-          description: 'payload-too-large: more lines than an import may have'
+        "413":
+          description: "payload-too-large: more lines than an import may have"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -11351,12 +12204,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '422':
+        "422":
           description: idempotency-key-reused
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 idempotency-key-reused:
                   value:
@@ -11366,12 +12219,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -11386,7 +12239,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users:
@@ -11397,7 +12250,7 @@ paths:
       tags:
       - users
       parameters:
-      - description: The whole handle, in any case
+      - description: "The whole handle, in any case"
         example: ada
         name: handle
         in: query
@@ -11412,18 +12265,18 @@ paths:
           items:
             type: string
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/People'
-        '400':
+                $ref: "#/components/schemas/People"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11438,7 +12291,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
   /api/v1/users/me:
     patch:
       summary: Change my profile
@@ -11453,21 +12306,21 @@ paths:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/ProfileChange'
+              $ref: "#/components/schemas/ProfileChange"
         required: true
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Account'
-        '400':
+                $ref: "#/components/schemas/Account"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11477,12 +12330,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -11492,12 +12345,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: the account was closed'
+        "404":
+          description: "not-found: the account was closed"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -11507,13 +12360,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '412':
-          description: 'precondition-failed: the profile has changed since it was
-            read'
+        "412":
+          description: "precondition-failed: the profile has changed since it was\
+            \ read"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-failed:
                   value:
@@ -11523,12 +12376,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-failed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '428':
-          description: 'precondition-required: send If-Match'
+        "428":
+          description: "precondition-required: send If-Match"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 precondition-required:
                   value:
@@ -11538,12 +12391,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: precondition-required
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -11553,12 +12406,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -11568,12 +12421,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -11588,7 +12441,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     get:
@@ -11597,18 +12450,18 @@ paths:
       tags:
       - users
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Account'
-        '401':
+                $ref: "#/components/schemas/Account"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -11618,12 +12471,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: the account was closed'
+        "404":
+          description: "not-found: the account was closed"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -11633,12 +12486,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -11648,12 +12501,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11668,25 +12521,25 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     delete:
       summary: Close my account
-      description: This cannot be undone. Handle, name and address are replaced, all
-        sessions end, and the weight in every space becomes 0 from now on. Ballots
-        that were cast before still count.
+      description: "This cannot be undone. Handle, name and address are replaced,\
+        \ all sessions end, and the weight in every space becomes 0 from now on. Ballots\
+        \ that were cast before still count."
       tags:
       - users
       responses:
-        '204':
+        "204":
           description: Closed
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -11696,12 +12549,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: the account was closed before'
+        "404":
+          description: "not-found: the account was closed before"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -11711,12 +12564,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'last-owner: hand over your spaces first'
+        "409":
+          description: "last-owner: hand over your spaces first"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 last-owner:
                   value:
@@ -11726,12 +12579,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-owner
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -11741,12 +12594,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11761,33 +12614,33 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/data:
     get:
       summary: All my data as one ZIP file
-      description: JSON files with my account, memberships, proposals, comments, votes
-        and notifications, and a text that explains them. If something cannot be read
-        completely, the connection breaks and the file cannot be opened. Programs
-        with a token of their own cannot download it.
+      description: "JSON files with my account, memberships, proposals, comments,\
+        \ votes and notifications, and a text that explains them. If something cannot\
+        \ be read completely, the connection breaks and the file cannot be opened.\
+        \ Programs with a token of their own cannot download it."
       operationId: downloadMyData
       tags:
       - users
       responses:
-        '200':
+        "200":
           description: The file
           content:
             application/zip:
               schema:
                 type: string
                 format: binary
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -11797,12 +12650,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: the token of a program'
+        "403":
+          description: "forbidden: the token of a program"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -11812,12 +12665,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: the account was closed'
+        "404":
+          description: "not-found: the account was closed"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -11827,12 +12680,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: wait before the next one'
+        "429":
+          description: "too-many-requests: wait before the next one"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -11842,12 +12695,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
-          description: 'unavailable: a part of my data cannot be read at the moment'
+        "503":
+          description: "unavailable: a part of my data cannot be read at the moment"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unavailable:
                   value:
@@ -11857,12 +12710,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11877,32 +12730,32 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/email:
     put:
       summary: Change my e-mail address
-      description: The new address gets a link, and is yours once you have used it.
-        Then both addresses get a mail. For seven days, a link in the mail to the
-        old one takes the change back.
+      description: "The new address gets a link, and is yours once you have used it.\
+        \ Then both addresses get a mail. For seven days, a link in the mail to the\
+        \ old one takes the change back."
       tags:
       - users
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/ChangeAddressRequest'
+              $ref: "#/components/schemas/ChangeAddressRequest"
         required: true
       responses:
-        '202':
+        "202":
           description: The link will be sent
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -11912,12 +12765,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -11927,12 +12780,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 wrong-password:
                   value:
@@ -11942,12 +12795,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many failures or mails, or overload'
+        "429":
+          description: "too-many-requests: too many failures or mails, or overload"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -11957,12 +12810,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -11972,12 +12825,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -11992,7 +12845,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/email/confirmation:
@@ -12003,14 +12856,14 @@ paths:
       tags:
       - users
       responses:
-        '202':
+        "202":
           description: The mail will be sent
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12020,12 +12873,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'state-conflict: the address is confirmed, or you have none'
+        "409":
+          description: "state-conflict: the address is confirmed, or you have none"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
                   value:
@@ -12035,12 +12888,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: the address has got too many mails lately'
+        "429":
+          description: "too-many-requests: the address has got too many mails lately"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -12050,12 +12903,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -12065,12 +12918,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12085,28 +12938,28 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/identities:
     get:
-      summary: My identities at the provider, newest first
-      description: 'All of them are on one page: an account has at most ten.'
+      summary: "My identities at the provider, newest first"
+      description: "All of them are on one page: an account has at most ten."
       tags:
       - users
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageIdentityView'
-        '401':
+                $ref: "#/components/schemas/PageIdentityView"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12116,12 +12969,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -12131,12 +12984,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12151,35 +13004,36 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     post:
       summary: Add an identity at the provider to my account
-      description: From then on I can sign in with it. Begin at /auth/oidc/begin,
-        sign in at the provider, and send the code and the state of the address that
-        you come back to, with the cookie. Do not press the button on that page. Setting
-        a forgotten password anew removes the identities that were added in this way.
+      description: "From then on I can sign in with it. Begin at /auth/oidc/begin,\
+        \ sign in at the provider, and send the code and the state of the address\
+        \ that you come back to, with the cookie. Do not press the button on that\
+        \ page. Setting a forgotten password anew removes the identities that were\
+        \ added in this way."
       tags:
       - users
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/LinkIdentityRequest'
+              $ref: "#/components/schemas/LinkIdentityRequest"
         required: true
       responses:
-        '201':
+        "201":
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Identity'
-        '400':
+                $ref: "#/components/schemas/Identity"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12189,13 +13043,13 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
-          description: 'unauthenticated, identity-not-proved: the provider refuses
-            the code'
+        "401":
+          description: "unauthenticated, identity-not-proved: the provider refuses\
+            \ the code"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12213,12 +13067,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: identity-not-proved
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 wrong-password:
                   value:
@@ -12228,12 +13082,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: there is no provider'
+        "404":
+          description: "not-found: there is no provider"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -12243,12 +13097,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'identity-taken, state-conflict: you have too many identities'
+        "409":
+          description: "identity-taken, state-conflict: you have too many identities"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 identity-taken:
                   value:
@@ -12266,28 +13120,28 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '410':
+        "410":
           description: sign-in-closed
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 sign-in-closed:
                   value:
                     type: urn:rechain-dao:problem:sign-in-closed
-                    title: The sign-in was finished, has expired or began in another
-                      browser
+                    title: "The sign-in was finished, has expired or began in another\
+                      \ browser"
                     status: 410
                     detail: Explains what is wrong with this request.
                     code: sign-in-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many failures, or overload'
+        "429":
+          description: "too-many-requests: too many failures, or overload"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -12297,12 +13151,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '503':
-          description: 'unavailable: the provider does not answer'
+        "503":
+          description: "unavailable: the provider does not answer"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unavailable:
                   value:
@@ -12312,12 +13166,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unavailable
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -12327,12 +13181,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -12347,7 +13201,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/identities/{id}:
@@ -12360,16 +13214,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Removed
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12379,12 +13233,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no identity of mine'
+        "404":
+          description: "not-found: no identity of mine"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -12394,12 +13248,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: 'last-sign-in-method: you could not sign in any more'
+        "409":
+          description: "last-sign-in-method: you could not sign in any more"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 last-sign-in-method:
                   value:
@@ -12409,12 +13263,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: last-sign-in-method
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -12424,12 +13278,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12444,12 +13298,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/invitations:
     get:
-      summary: The invitations that I can accept, newest first
+      summary: "The invitations that I can accept, newest first"
       description: Those for my e-mail address are there once I have confirmed it.
       tags:
       - invitations
@@ -12464,18 +13318,18 @@ paths:
           type: integer
           format: int32
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageOwnInvitationView'
-        '400':
+                $ref: "#/components/schemas/PageOwnInvitationView"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12485,12 +13339,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12500,12 +13354,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -12520,7 +13374,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/invitations/{invitationId}/accept:
@@ -12535,26 +13389,26 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '201':
+        "201":
           description: Joined
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '200':
+                $ref: "#/components/schemas/Member"
+        "200":
           description: I was a member already; my role and weight stay
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Member'
-        '401':
+                $ref: "#/components/schemas/Member"
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12564,12 +13418,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no invitation of mine'
+        "404":
+          description: "not-found: no invitation of mine"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -12579,12 +13433,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: invitation-closed, user-banned, space-closed, space-limit-reached
+        "409":
+          description: "invitation-closed, user-banned, space-closed, space-limit-reached"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
                   value:
@@ -12618,12 +13472,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: space-limit-reached
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -12633,12 +13487,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12653,14 +13507,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/invitations/{invitationId}/decline:
     post:
       summary: Decline an invitation
-      description: After that, owners can invite me again but not simply add me. Declining
-        again changes nothing.
+      description: "After that, owners can invite me again but not simply add me.\
+        \ Declining again changes nothing."
       tags:
       - invitations
       parameters:
@@ -12668,16 +13522,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Declined
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12687,12 +13541,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no invitation of mine'
+        "404":
+          description: "not-found: no invitation of mine"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -12702,12 +13556,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
+        "409":
           description: invitation-closed
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
                   value:
@@ -12717,12 +13571,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: invitation-closed
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -12732,12 +13586,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12752,14 +13606,14 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/spaces:
     get:
-      summary: My spaces, newest first
-      description: With my role and weight in each. Without a limit, a page has 100
-        spaces, so that most people need one call.
+      summary: "My spaces, newest first"
+      description: "With my role and weight in each. Without a limit, a page has 100\
+        \ spaces, so that most people need one call."
       tags:
       - users
       parameters:
@@ -12773,18 +13627,18 @@ paths:
           type: integer
           format: int32
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageOwnSpaceView'
-        '400':
+                $ref: "#/components/schemas/PageOwnSpaceView"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12794,12 +13648,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12809,12 +13663,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -12829,12 +13683,12 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/tokens:
     get:
-      summary: The tokens of my programs, newest first
+      summary: "The tokens of my programs, newest first"
       tags:
       - users
       parameters:
@@ -12848,18 +13702,18 @@ paths:
           type: integer
           format: int32
       responses:
-        '200':
+        "200":
           description: One page
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PageProgramTokenView'
-        '400':
+                $ref: "#/components/schemas/PageProgramTokenView"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12869,12 +13723,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12884,12 +13738,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -12904,33 +13758,34 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
     post:
       summary: Create a token for a program
-      description: The token is shown only in this response. The program exchanges
-        it at /auth/token. If the response is lost, revoke the token and create another.
+      description: "The token is shown only in this response. The program exchanges\
+        \ it at /auth/token. If the response is lost, revoke the token and create\
+        \ another."
       tags:
       - users
       requestBody:
         content:
           application/json:
             schema:
-              $ref: '#/components/schemas/CreateTokenRequest'
+              $ref: "#/components/schemas/CreateTokenRequest"
         required: true
       responses:
-        '201':
+        "201":
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/NewProgramToken'
-        '400':
+                $ref: "#/components/schemas/NewProgramToken"
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -12940,12 +13795,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: malformed-request
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -12955,12 +13810,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: wrong-password
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 wrong-password:
                   value:
@@ -12970,12 +13825,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: wrong-password
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
+        "409":
           description: too-many-program-tokens
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-program-tokens:
                   value:
@@ -12985,12 +13840,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-program-tokens
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many failures, or overload'
+        "429":
+          description: "too-many-requests: too many failures, or overload"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 too-many-requests:
                   value:
@@ -13000,12 +13855,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
+        "413":
           description: payload-too-large
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 payload-too-large:
                   value:
@@ -13015,12 +13870,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: payload-too-large
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
+        "415":
           description: unsupported-media-type
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
                   value:
@@ -13035,7 +13890,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/me/tokens/{id}:
@@ -13049,16 +13904,16 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '204':
+        "204":
           description: Revoked
-        '401':
+        "401":
           description: unauthenticated
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
                   value:
@@ -13068,12 +13923,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: unauthenticated
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no valid token of mine'
+        "404":
+          description: "not-found: no valid token of mine"
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -13083,12 +13938,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
+        "403":
           description: forbidden
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
                   value:
@@ -13098,12 +13953,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: forbidden
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -13118,7 +13973,7 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
   /api/v1/users/{id}:
@@ -13131,20 +13986,20 @@ paths:
         in: path
         required: true
         schema:
-          $ref: '#/components/schemas/UUID'
+          $ref: "#/components/schemas/UUID"
       responses:
-        '200':
+        "200":
           description: OK
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/PublicAccount'
-        '404':
+                $ref: "#/components/schemas/PublicAccount"
+        "404":
           description: not-found
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
                   value:
@@ -13154,12 +14009,12 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
+        "400":
           description: malformed-request
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
+                $ref: "#/components/schemas/Problem"
               examples:
                 malformed-request:
                   value:
@@ -13174,863 +14029,10 @@ paths:
           content:
             application/problem+json:
               schema:
-                $ref: '#/components/schemas/Problem'
-  /api/v1/auth/login/code:
-    post:
-      summary: Sign in by the code in a mail
-      description: Answers as /auth/login does. Only the code of the newest mail counts.
-      operationId: signInByCode
-      tags:
-      - auth
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/CodeSignInRequest'
-        required: true
-      responses:
-        '200':
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/SignedIn'
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
-          description: 'invalid-code. second-factor-required: the code is right, but
-            not enough'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                invalid-code:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-code
-                    title: The code is wrong, was used or has expired
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: invalid-code
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-                second-factor-required:
-                  value:
-                    type: urn:rechain-dao:problem:second-factor-required
-                    title: The account needs a second factor after the password
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: second-factor-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: the operators have switched it off'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many failures'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-  /api/v1/auth/login/link:
-    post:
-      summary: Sign in by the link in a mail
-      description: 'Answers as /auth/login does. Also takes the link of an invitation
-        to a person without an account: it creates the account, makes its handle and
-        accepts the invitation.'
-      operationId: signInByLink
-      tags:
-      - auth
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/LinkSignInRequest'
-        required: true
-      responses:
-        '200':
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/SignedIn'
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
-          description: 'second-factor-required: the link is right, but not enough'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                second-factor-required:
-                  value:
-                    type: urn:rechain-dao:problem:second-factor-required
-                    title: The account needs a second factor after the password
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: second-factor-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'full-sign-in-required: this link signs no one in'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                full-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:full-sign-in-required
-                    title: The link is not enough; sign in
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: full-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: invitation-closed, email-taken, handle-taken, space-closed,
-            space-limit-reached
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                invitation-closed:
-                  value:
-                    type: urn:rechain-dao:problem:invitation-closed
-                    title: The invitation cannot be accepted any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: invitation-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-                email-taken:
-                  value:
-                    type: urn:rechain-dao:problem:email-taken
-                    title: The e-mail address belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: email-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-                handle-taken:
-                  value:
-                    type: urn:rechain-dao:problem:handle-taken
-                    title: The handle belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: handle-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-                space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-                space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '410':
-          description: link-closed, with state and kind
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                link-closed:
-                  value:
-                    type: urn:rechain-dao:problem:link-closed
-                    title: The link was used before, has expired or was withdrawn
-                    status: 410
-                    detail: Explains what is wrong with this request.
-                    code: link-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: hashing is overloaded'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-  /api/v1/auth/login/mail:
-    post:
-      summary: Send me a link and a code to sign in
-      description: The response is the same whether the address has an account or
-        not. Only an account that has confirmed the address gets a mail. Link and
-        code work once, for 15 minutes.
-      operationId: sendSignInMail
-      tags:
-      - auth
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/SignInMailRequest'
-        required: true
-      responses:
-        '202':
-          description: Accepted
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: the operators have switched it off'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: too many mails were asked for'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-    get:
-      summary: Whether I can sign in by mail
-      operationId: mailSignInOffer
-      tags:
-      - auth
-      responses:
-        '200':
-          description: The offer
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/MailSignInOffer'
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-  /api/v1/auth/password:
-    get:
-      summary: Whether I have a password
-      operationId: passwordState
-      tags:
-      - auth
-      responses:
-        '200':
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/PasswordState'
-        '401':
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-      security:
-      - accessToken: []
-    post:
-      summary: Choose my first password
-      description: Needs a sign-in in the last ten minutes.
-      operationId: chooseFirstPassword
-      tags:
-      - auth
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/FirstPasswordRequest'
-        required: true
-      responses:
-        '204':
-          description: Saved
-        '400':
-          description: 'malformed-request: the password cannot be used'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '401':
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: recent-sign-in-required
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                recent-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:recent-sign-in-required
-                    title: Confirm your password first
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: recent-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '409':
-          description: password-exists
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                password-exists:
-                  value:
-                    type: urn:rechain-dao:problem:password-exists
-                    title: The account has a password
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: password-exists
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '429':
-          description: 'too-many-requests: hashing is overloaded'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-      security:
-      - accessToken: []
-  /api/v1/ballot-links:
-    post:
-      summary: Get an access token for one ballot
-      description: Takes the personal link of a mail about a vote, as often as needed
-        until the vote closes. This changes nothing.
-      operationId: openBallotLink
-      tags:
-      - links
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/BallotLinkRequest'
-        required: true
-      responses:
-        '200':
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/BallotAccess'
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'full-sign-in-required: the space requires it, or the account
-            has a second factor'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                full-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:full-sign-in-required
-                    title: The link is not enough; sign in
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: full-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '410':
-          description: 'link-closed, with state: EXPIRED if the vote is over, else
-            REVOKED'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                link-closed:
-                  value:
-                    type: urn:rechain-dao:problem:link-closed
-                    title: The link was used before, has expired or was withdrawn
-                    status: 410
-                    detail: Explains what is wrong with this request.
-                    code: link-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '413':
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '415':
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-  /api/v1/spaces/{idOrSlug}/electorate:
-    get:
-      summary: How many people could vote if a vote began now
-      description: 'For members. It has numbers only: no names and no addresses.'
-      tags:
-      - spaces
-      parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      responses:
-        '200':
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/ElectorateSize'
-        '401':
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '403':
-          description: 'forbidden: only members may'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '404':
-          description: 'not-found: no space that I may see'
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        '400':
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
-        default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-      security:
-      - accessToken: []
+                $ref: "#/components/schemas/Problem"
 info:
-  title: 'REChain DAO: users and spaces'
-  version: '1'
-  description: Accounts, sign-in, spaces, members and their voting weights. A query
-    parameter that a route does not know, and a filter without a value, are refused
-    with 400.
+  title: "REChain DAO: users and spaces"
+  version: "1"
+  description: "Accounts, sign-in, spaces, members and their voting weights. A query\
+    \ parameter that a route does not know, and a filter without a value, are refused\
+    \ with 400."

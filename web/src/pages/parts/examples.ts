@@ -51,7 +51,7 @@ export const FILES = `![The north quay at noon](/images/${"a".repeat(32)}-1200x5
 export const STANDING = {
   ballots: 12,
   voters: 50,
-  quorum: { base: "TURNOUT", left: "12", right: "20", reached: false },
+  quorum: { base: "TURNOUT", comparison: "GE", measured: "12", left: "12", right: "20", reached: false },
   leading: "For",
   winners: [],
 };

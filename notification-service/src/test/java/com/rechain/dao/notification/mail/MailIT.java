@@ -144,7 +144,7 @@ class MailIT {
                 .get(Inbox.PATH + path)
                 .then()
                 .statusCode(200)
-                .header("Cache-Control", equalTo("no-store"))
+                .header("Cache-Control", equalTo("private, no-store"))
                 .body("kind", equalTo("INVITED"));
         events.invited(space, ada, owner, "Second");
         awaitMailsTo(address, 2);

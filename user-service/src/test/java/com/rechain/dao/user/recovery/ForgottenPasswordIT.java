@@ -69,7 +69,7 @@ class ForgottenPasswordIT {
         forgets(ada.email()).then().statusCode(202);
         String path = mailbox.path(ada.email(), LinkKind.RESET_PASSWORD);
 
-        chooses(path, "short").then().statusCode(400).body(containsString("needs at least 15"));
+        chooses(path, "short").then().statusCode(400).body(containsString("min-length"));
         given().contentType(ContentType.JSON)
                 .body(Map.of())
                 .post("/api/v1" + path)
