@@ -58,6 +58,7 @@ it("an organizer founds a space, invites 300 people, and writes the first propos
 it("a member votes on a phone, and everybody sees the result", async () => {
   const home = await open("/", { as: "ada", ...WIDE });
   await home.getByText("Your vote weighs").first().waitFor();
+  await home.waitForLoadState("networkidle");
   await picture(home, "your-votes");
 
   const phone = await open("/s/harbour", { as: "tomas", ...PHONE });
