@@ -266,7 +266,7 @@ export interface components {
         DeliveryState: "WAITING" | "DONE" | "FAILED";
         /**
          * Format: date-time
-         * @example 2022-03-10 16:15:50+00:00
+         * @example 2022-03-10T16:15:50Z
          */
         Instant: string;
         MissingVoter: {

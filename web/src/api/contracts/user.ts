@@ -1481,7 +1481,7 @@ export interface paths {
                     cursor?: string;
                     /**
                      * @description The earliest time, inclusive
-                     * @example 2026-12-24 18:00:00+00:00
+                     * @example 2026-12-24T18:00:00Z
                      */
                     from?: string;
                     kind?: components["schemas"]["AuditKind"];
@@ -1490,7 +1490,7 @@ export interface paths {
                     spaceId?: components["schemas"]["UUID"];
                     /**
                      * @description The latest time, exclusive
-                     * @example 2026-12-25 18:00:00+00:00
+                     * @example 2026-12-25T18:00:00Z
                      */
                     until?: string;
                     /** @description Only what is about this account */
@@ -3124,7 +3124,7 @@ export interface paths {
                 query?: {
                     /**
                      * @description An instant in the past. By default it is now
-                     * @example 2026-02-28 12:00:00+00:00
+                     * @example 2026-02-28T12:00:00Z
                      */
                     at?: string;
                     explain?: boolean;
@@ -4300,7 +4300,7 @@ export interface components {
         };
         /**
          * Format: date-time
-         * @example 2022-03-10 16:15:50+00:00
+         * @example 2022-03-10T16:15:50Z
          */
         Instant: string;
         Invitation: {
@@ -5018,7 +5018,7 @@ export interface components {
             delegates: components["schemas"]["DelegationShare"][];
             /**
              * @description When the delegations end. Without it they do not expire
-             * @example 2027-01-01 00:00:00+00:00
+             * @example 2027-01-01T00:00:00Z
              */
             expiresAt?: string;
             scope: components["schemas"]["DelegationScope"];
