@@ -51,8 +51,27 @@ final class CsvWriter implements TableWriter {
         if (cell instanceof Number number) {
             line.append(number instanceof BigDecimal decimal ? decimal.toPlainString() : number);
         } else if (cell != null) {
-            add(FORMULA.matcher(cell.toString()).replaceAll("'"));
+            String text = cell.toString();
+            if (isPlain(text)) {
+                line.append(text);
+            } else {
+                add(FORMULA.matcher(text).replaceAll("'"));
+            }
         }
+    }
+
+    /**
+     * Whether it is like an id, a hash or a time. The patterns take ten times as long to say so.
+     */
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            boolean joins = i > 0 && (c == '-' || c == ':' || c == '.');
+            if (!joins && !(c < 128 && Character.isLetterOrDigit(c))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void add(String text) {

@@ -12,6 +12,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CsvWriterTest {
     @Test
+    void idsAndTimesStayAsTheyAre() throws IOException {
+        assertThat(row("0190-a1", "2026-12-27T10:00:00.5Z", "", "a-b "))
+                .isEqualTo("0190-a1,2026-12-27T10:00:00.5Z,,\"a-b \"");
+    }
+
+    @Test
     void excelRecognisesTheEncoding() throws IOException {
         assertThat(written("Grüße")).isEqualTo("\uFEFFGrüße\r\n");
     }

@@ -102,8 +102,14 @@ public class BallotTables {
         do {
             page = page(box.proposalId(), last);
             Map<UUID, String> names = withNames ? names(page) : Map.of();
+            Map<String, String> words = new HashMap<>();
             for (Ballot ballot : page) {
-                List<@Nullable Object> cells = cells(box, ballot, scale);
+                List<@Nullable Object> cells =
+                        cells(
+                                ballot,
+                                words.computeIfAbsent(
+                                        ballot.choice(), choice -> ChoiceText.of(box, choice)),
+                                scale);
                 if (represented != null) {
                     cells.add(represented.getOrDefault(ballot.voterId(), 0L));
                 }
@@ -147,12 +153,13 @@ public class BallotTables {
         return names;
     }
 
-    private static List<@Nullable Object> cells(Box box, Ballot ballot, WeightScale scale) {
+    private static List<@Nullable Object> cells(
+            Ballot ballot, String choiceText, WeightScale scale) {
         List<@Nullable Object> cells = new ArrayList<>();
         Collections.addAll(
                 cells,
                 ballot.voterId(),
-                ChoiceText.of(box, ballot.choice()),
+                choiceText,
                 ballot.choice(),
                 scale.amount(ballot.weight()),
                 scale.amount(ballot.castWeight()),
