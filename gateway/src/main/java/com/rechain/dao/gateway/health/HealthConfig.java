@@ -9,7 +9,10 @@ import org.hibernate.validator.constraints.time.DurationMin;
 /** How the readiness of the instances is checked. */
 @ConfigMapping(prefix = "dao.gateway.health")
 public interface HealthConfig {
-    /** How often the readiness of each instance is checked. */
+    /**
+     * How often the readiness of each instance is checked; an eighth as often while it gets no
+     * requests.
+     */
     @WithDefault("PT0.5S")
     @DurationMin(millis = 10)
     Duration every();

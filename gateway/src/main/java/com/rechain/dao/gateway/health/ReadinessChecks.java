@@ -12,18 +12,21 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
-import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Periodically checks whether each instance is ready. Used on one event loop only. */
 public final class ReadinessChecks {
+    /** An unused instance is left out of all rounds but one in so many. */
+    private static final int UNUSED_ROUNDS = 8;
+
     private final Vertx vertx;
     private final Upstreams upstreams;
     private final HealthConfig config;
     private final HttpClient http;
     private final Map<Instance, Integer> failures = new WeakHashMap<>();
+    private long rounds;
     private volatile boolean stopped;
 
     public ReadinessChecks(Vertx vertx, Upstreams upstreams, HealthConfig config) {
@@ -51,9 +54,13 @@ public final class ReadinessChecks {
         if (stopped) {
             return;
         }
+        boolean withUnused = rounds++ % UNUSED_ROUNDS == 0;
         for (Service service : Service.values()) {
-            List<Instance> instances = upstreams.of(service).instances();
-            instances.forEach(this::check);
+            for (Instance instance : upstreams.of(service).instances()) {
+                if (withUnused || !instance.isUnused() || failures.containsKey(instance)) {
+                    check(instance);
+                }
+            }
         }
         // With jitter, so that several gateways do not check at the same time.
         long every = config.every().toMillis();

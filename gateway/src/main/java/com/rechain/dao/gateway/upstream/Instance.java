@@ -8,6 +8,7 @@ import com.rechain.dao.gateway.route.Priority;
 import com.rechain.dao.gateway.route.Traffic;
 import com.rechain.dao.gateway.upstream.address.InstanceAddress;
 import io.vertx.core.net.SocketAddress;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
@@ -16,6 +17,8 @@ import java.util.function.LongSupplier;
  * successful {@link #tryAcquire} must be followed by one {@link #record} and one {@link #release}.
  */
 public final class Instance implements BalanceTarget {
+    private static final long UNUSED_AFTER = Duration.ofSeconds(30).toNanos();
+
     private final InstanceAddress address;
     private final SocketAddress socket;
     private final ResilienceConfig config;
@@ -29,6 +32,7 @@ public final class Instance implements BalanceTarget {
     private final AtomicInteger uploads = new AtomicInteger();
     private final AtomicInteger streams = new AtomicInteger();
     private volatile Readiness readiness = Readiness.UNKNOWN;
+    private volatile long usedAt;
 
     /**
      * @param usual how long short requests take on the instances of its service
@@ -45,6 +49,7 @@ public final class Instance implements BalanceTarget {
         this.socket = SocketAddress.inetSocketAddress(address.port(), address.host());
         this.config = config;
         this.clock = clock;
+        this.usedAt = clock.getAsLong();
         this.joins = joins;
         ResilienceConfig.BreakerConfig rules = config.breaker();
         this.breaker = new CircuitBreaker(rules.window(), rules.failureRatio(), rules.pause());
@@ -87,6 +92,11 @@ public final class Instance implements BalanceTarget {
         }
     }
 
+    /** Whether it is ready, and has had no request for half a minute. */
+    public boolean isUnused() {
+        return readiness == Readiness.READY && clock.getAsLong() - usedAt > UNUSED_AFTER;
+    }
+
     /** Whether its circuit breaker allows requests now. */
     boolean isAllowed() {
         return breaker.allows(clock.getAsLong());
@@ -104,9 +114,9 @@ public final class Instance implements BalanceTarget {
 
     /** Counts a request; returns false if the limit is reached or the circuit breaker is open. */
     boolean tryAcquire(Traffic traffic, Priority priority) {
+        usedAt = clock.getAsLong();
         AtomicInteger inFlight = counter(traffic);
-        if (inFlight.incrementAndGet() > max(traffic, priority)
-                || !breaker.tryAcquire(clock.getAsLong())) {
+        if (inFlight.incrementAndGet() > max(traffic, priority) || !breaker.tryAcquire(usedAt)) {
             inFlight.decrementAndGet();
             return false;
         }

@@ -41,6 +41,21 @@ class UpstreamsTest {
     private final Upstream votes = upstreams.of(Service.VOTING);
 
     @Test
+    void aReadyInstanceIsUnusedAfterHalfAMinuteWithoutARequest() {
+        addresses = List.of("10.0.0.1");
+        upstreams.resolve();
+        Instance only = votes.instances().getFirst();
+        now = Duration.ofSeconds(31).toNanos();
+        assertThat(only.isUnused()).isFalse();
+
+        only.setReadiness(Readiness.READY);
+        assertThat(only.isUnused()).isTrue();
+
+        chosen(Set.of());
+        assertThat(only.isUnused()).isFalse();
+    }
+
+    @Test
     void aNameStandsForAllItsAddresses() {
         assertThat(upstreams.usesNames()).isTrue();
         assertThat(hosts()).isEmpty();

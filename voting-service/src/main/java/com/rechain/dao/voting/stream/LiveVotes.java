@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.stream;
 
 import com.rechain.dao.platform.cache.CacheRegistry;
+import com.rechain.dao.platform.ready.Activity;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.VoteChanges;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
@@ -43,6 +44,7 @@ public class LiveVotes {
     private final EventDelivery delivery;
     private final StreamConfig config;
     private final StreamMetrics metrics;
+    private final Activity activity;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("live-votes").factory());
@@ -56,12 +58,14 @@ public class LiveVotes {
             TallyEvents events,
             EventDelivery delivery,
             StreamConfig config,
-            StreamMetrics metrics) {
+            StreamMetrics metrics,
+            Activity activity) {
         this.caches = caches;
         this.events = events;
         this.delivery = delivery;
         this.config = config;
         this.metrics = metrics;
+        this.activity = activity;
     }
 
     void start(@Observes StartupEvent event) {
@@ -123,6 +127,10 @@ public class LiveVotes {
     }
 
     private void look() {
+        if (!feeds.isEmpty()) {
+            // Those who watch wait for the end of their vote.
+            activity.note();
+        }
         long now = System.nanoTime();
         for (VoteFeed feed : feeds.values()) {
             if (feed.isAbandoned(now)) {

@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.tally;
 
 import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.event.outbox.OutboxRows;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.voting.box.Box;
@@ -121,7 +122,14 @@ public class TallyAnnouncer {
         if (!AnnouncementRows.claim(connection, box.proposalId(), fingerprint, now, lastBefore)) {
             return false;
         }
-        outbox.append(TallyUpdated.TYPE, box.proposalId(), TallyUpdated.of(box, tally, now));
+        // Like the events of ballots, it waits for the relay's next batch.
+        OutboxRows.insert(
+                connection,
+                List.of(
+                        outbox.message(
+                                TallyUpdated.TYPE,
+                                box.proposalId(),
+                                TallyUpdated.of(box, tally, now))));
         return true;
     }
 }

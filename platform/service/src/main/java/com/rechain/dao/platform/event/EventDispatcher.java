@@ -2,6 +2,7 @@ package com.rechain.dao.platform.event;
 
 import com.rechain.dao.platform.failure.Unavailability;
 import com.rechain.dao.platform.http.CurrentTrace;
+import com.rechain.dao.platform.ready.Activity;
 import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.telemetry.TraceStep;
 import com.rechain.dao.platform.telemetry.Tracing;
@@ -37,6 +38,7 @@ public class EventDispatcher {
     private final Inbox inbox;
     private final MeterRegistry metrics;
     private final Tracing tracing;
+    private final Activity activity;
     private final String consumer;
 
     EventDispatcher(
@@ -44,6 +46,7 @@ public class EventDispatcher {
             Inbox inbox,
             MeterRegistry metrics,
             Tracing tracing,
+            Activity activity,
             @ConfigProperty(name = "quarkus.application.name") String consumer) {
         for (EventHandler handler : handlers) {
             for (String type : handler.types()) {
@@ -56,6 +59,7 @@ public class EventDispatcher {
         this.inbox = inbox;
         this.metrics = metrics;
         this.tracing = tracing;
+        this.activity = activity;
         this.consumer = consumer;
     }
 
@@ -101,6 +105,7 @@ public class EventDispatcher {
             refuseUnknownVersion(event);
             return;
         }
+        activity.note();
         CurrentTrace.enter(
                 step.trace().orElseGet(() -> TraceContext.continueOrStart(event.traceparent())),
                 event.id().toString());

@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.http;
 
+import com.rechain.dao.platform.ready.Activity;
 import com.rechain.dao.platform.request.RequestIds;
 import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.telemetry.TraceStep;
@@ -11,6 +12,7 @@ import io.vertx.core.http.impl.HttpServerRequestInternal;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.Set;
 
 /**
  * Gives every request its id and its position in a trace, before anything else runs. Both are added
@@ -24,9 +26,15 @@ public class RequestFilter {
     /** Where Quarkus stores the path template that matched, for its own metrics. */
     private static final String TEMPLATE = "UrlPathTemplate";
 
-    private final Tracing tracing;
+    /** What other processes ask for all the time, also if nobody uses the platform. */
+    private static final Set<String> POLLED =
+            Set.of("/internal/v1/sessions/ended", "/.well-known/jwks.json");
 
-    RequestFilter(Tracing tracing) {
+    private final Tracing tracing;
+    private final Activity activity;
+
+    RequestFilter(Tracing tracing, Activity activity) {
+        this.activity = activity;
         this.tracing = tracing;
     }
 
@@ -35,6 +43,9 @@ public class RequestFilter {
     }
 
     private void identify(RoutingContext context) {
+        if (!POLLED.contains(context.request().path())) {
+            activity.note();
+        }
         String requestId = RequestIds.acceptOrMake(context.request().getHeader(RequestIds.HEADER));
         String traceparent = context.request().getHeader(TraceContext.HEADER);
         TraceStep step = tracing.resume("request", SpanKind.SERVER, traceparent);

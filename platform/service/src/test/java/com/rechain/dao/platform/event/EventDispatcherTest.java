@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.rechain.dao.platform.ready.Activity;
 import com.rechain.dao.platform.telemetry.Tracing;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -49,7 +51,12 @@ class EventDispatcherTest {
     @SuppressWarnings("NullAway")
     private static EventDispatcher dispatcher(EventHandler... handlers) {
         return new EventDispatcher(
-                List.of(handlers), null, new SimpleMeterRegistry(), Tracing.off(), "trial-service");
+                List.of(handlers),
+                null,
+                new SimpleMeterRegistry(),
+                Tracing.off(),
+                new Activity(() -> Duration.ZERO),
+                "trial-service");
     }
 
     private static EventHandler handlerOf(String type) {

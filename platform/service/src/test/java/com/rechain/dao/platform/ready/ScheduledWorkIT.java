@@ -1,10 +1,12 @@
 package com.rechain.dao.platform.ready;
 
+import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.platform.replica.monitor.HeartbeatMonitor;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.scheduler.Scheduled;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -41,9 +44,33 @@ class ScheduledWorkIT {
     BackingServices backing;
     @Inject Scheduler scheduler;
     @Inject ScheduledWork work;
+    @Inject Activity activity;
+    @Inject HeartbeatMonitor monitor;
 
     @ConfigProperty(name = "quarkus.scheduler.start-mode")
     String startMode;
+
+    @Test
+    void aQuietInstanceWorksSeldomUntilARequestComes() {
+        await().atMost(LIMIT).until(scheduler::isRunning);
+        activity.noteAt(System.nanoTime() - Duration.ofHours(2).toNanos());
+        try {
+            await().atMost(LIMIT).until(() -> !scheduler.isRunning());
+            int runs = FailingTask.RUNS.get();
+            await().atMost(LIMIT).until(() -> FailingTask.RUNS.get() > runs);
+            // Its knowledge of the replica gets too old to rely on.
+            await().atMost(LIMIT).until(() -> !monitor.state().reachable());
+            given().get("/internal/v1/sessions/ended");
+            assertThat(activity.isQuiet()).isTrue();
+
+            given().get("/api/v1/anything");
+
+            assertThat(activity.isQuiet()).isFalse();
+        } finally {
+            activity.note();
+        }
+        await().atMost(LIMIT).until(() -> scheduler.isRunning() && monitor.state().reachable());
+    }
 
     @Test
     void itBeginsWhenTheTablesAreThere() throws SQLException {
@@ -93,10 +120,12 @@ class ScheduledWorkIT {
     }
 
     static class FailingTask {
+        static final AtomicInteger RUNS = new AtomicInteger();
         static final Queue<Exception> FAILURES = new ConcurrentLinkedQueue<>();
 
         @Scheduled(identity = "try the log", every = "1s")
         void run() throws Exception {
+            RUNS.incrementAndGet();
             Exception failure = FAILURES.poll();
             if (failure != null) {
                 throw failure;

@@ -18,7 +18,7 @@ public final class IdleBenchmark implements Benchmark {
     private static final Target BUSY = Target.of("all processes", "% of a core").atMost(10);
 
     private static final Duration WARM_UP = Duration.ofSeconds(10);
-    private static final Duration REST = Duration.ofSeconds(20);
+    private static final Duration REST = Duration.ofSeconds(40);
     private static final Duration LOAD_TIME = Duration.ofSeconds(30);
 
     @Override
@@ -27,7 +27,7 @@ public final class IdleBenchmark implements Benchmark {
                 "idle",
                 "Processor time of gateway, services, both databases, Redis and Kafka without any request.",
                 "",
-                "30 s, after a minute of mixed requests and a pause of 20 s; 200 proposals are"
+                "30 s, after a minute of mixed requests and a pause of 40 s; 200 proposals are"
                         + " open.",
                 BUSY);
     }

@@ -20,8 +20,11 @@ import org.slf4j.LoggerFactory;
  * known ones are kept. Safe for use by many threads.
  */
 public final class EndedSessions implements AutoCloseable {
-    /** An ended session is known here this long after the commit, plus the time of one request. */
-    public static final Duration REFRESH = Duration.ofMillis(500);
+    /**
+     * An ended session is known here this long after the commit, plus the time of one request, or
+     * of two if the first fails.
+     */
+    public static final Duration REFRESH = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(EndedSessions.class);
 
@@ -43,8 +46,7 @@ public final class EndedSessions implements AutoCloseable {
 
     /** Starts refreshing. */
     public void start() {
-        refresher.scheduleWithFixedDelay(
-                this::refresh, 0, REFRESH.toMillis(), TimeUnit.MILLISECONDS);
+        refresher.scheduleAtFixedRate(this::refresh, 0, REFRESH.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -73,6 +75,17 @@ public final class EndedSessions implements AutoCloseable {
     }
 
     private void refresh() {
+        boolean failedBefore = failing;
+        fetch();
+        if (failing && !failedBefore) {
+            // Another instance may answer.
+            fetch();
+        }
+        long now = System.nanoTime();
+        ended.values().removeIf(until -> now - until >= 0);
+    }
+
+    private void fetch() {
         try {
             EndedSessionsUpdate found = source.endedSince(asOf);
             add(found.sessions(), Duration.ofSeconds(found.keepSeconds()));
@@ -85,8 +98,6 @@ public final class EndedSessions implements AutoCloseable {
             // An exception that leaves this method would end the schedule.
             noteFailure(e);
         }
-        long now = System.nanoTime();
-        ended.values().removeIf(until -> now - until >= 0);
     }
 
     private void noteFailure(Exception e) {

@@ -24,7 +24,8 @@ public final class EndedSessionsClient implements EndedSessionsSource {
 
     /**
      * The time limit for changes. It is short, so that an ended session is known everywhere within
-     * two seconds even if one instance hangs: two pauses of {@link EndedSessions#REFRESH} and this.
+     * two seconds even if one instance hangs: {@link EndedSessions#REFRESH}, this, and the next
+     * request.
      */
     static final Duration CHANGES_LIMIT = Duration.ofMillis(750);
 

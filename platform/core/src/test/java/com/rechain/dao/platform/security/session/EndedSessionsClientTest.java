@@ -88,7 +88,7 @@ class EndedSessionsClientTest {
         hangs = true;
 
         assertThatThrownBy(() -> client.endedSince(AS_OF)).isInstanceOf(IOException.class);
-        assertThat(EndedSessions.REFRESH.multipliedBy(2).plus(EndedSessionsClient.CHANGES_LIMIT))
+        assertThat(EndedSessions.REFRESH.plus(EndedSessionsClient.CHANGES_LIMIT))
                 .isLessThan(Duration.ofSeconds(2));
     }
 

@@ -15,8 +15,8 @@ public interface OutboxConfig {
     Optional<String> topic();
 
     /**
-     * How long the relay waits when the outbox is empty. A commit in its own instance wakes it
-     * earlier.
+     * How long the relay waits between batches; five times as long while there are few events. All
+     * events but those of ballots and tallies wake it earlier.
      */
     @WithDefault("200ms")
     Duration pollEvery();

@@ -20,6 +20,12 @@ import org.jboss.logging.Logger;
 final class ShardRelay implements Runnable {
     private static final Logger LOG = Logger.getLogger(ShardRelay.class);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
+
+    /** With fewer events in a batch, the relay waits longer: a batch costs as much as that many. */
+    private static final int FEW = 100;
+
+    private static final int LONGER = 5;
+
     private static final String LEASE =
             "SELECT id FROM outbox_lease WHERE id = ? FOR UPDATE SKIP LOCKED";
 
@@ -30,6 +36,7 @@ final class ShardRelay implements Runnable {
     private final RelayMetrics metrics;
     private final Semaphore work = new Semaphore(0);
 
+    private boolean metLease;
     private volatile boolean stopping;
     private volatile double oldestAgeSeconds;
 
@@ -67,8 +74,10 @@ final class ShardRelay implements Runnable {
     public void run() {
         while (!stopping) {
             try {
-                if (relayBatch() < config.batchSize()) {
-                    rest(config.pollEvery());
+                metLease = false;
+                int count = relayBatch();
+                if (count < config.batchSize()) {
+                    rest(config.pollEvery().multipliedBy(count < FEW && !metLease ? LONGER : 1));
                 }
             } catch (SQLException | EventSender.NotSent e) {
                 LOG.warnf("Failed to relay outbox events; will retry: %s", e.getMessage());
@@ -87,8 +96,7 @@ final class ShardRelay implements Runnable {
      */
     int relayBatch() throws SQLException, EventSender.NotSent, InterruptedException {
         try (Connection connection = primary.getConnection()) {
-            // An idle platform gets here several times a second. One query costs less than a
-            // transaction.
+            // An idle platform gets here every second. One query costs less than a transaction.
             if (!OutboxRows.any(connection, part, config.relays())) {
                 oldestAgeSeconds = 0;
                 return 0;
@@ -125,6 +133,7 @@ final class ShardRelay implements Runnable {
 
     /** Another instance has the lease: it relays this part and reports how old its events are. */
     private int relayNothing() {
+        metLease = true;
         oldestAgeSeconds = 0;
         return 0;
     }

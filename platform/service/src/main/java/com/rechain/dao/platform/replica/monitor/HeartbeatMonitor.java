@@ -1,6 +1,7 @@
 package com.rechain.dao.platform.replica.monitor;
 
 import com.rechain.dao.platform.clock.PrimaryTime;
+import com.rechain.dao.platform.ready.Activity;
 import com.rechain.dao.platform.time.DatabaseClock;
 import com.rechain.dao.platform.time.Micros;
 import io.agroal.api.AgroalDataSource;
@@ -46,6 +47,7 @@ public class HeartbeatMonitor {
     private final AgroalDataSource replica;
     private final DatabaseClock clock;
     private final ReplicaConfig config;
+    private final Activity activity;
     private final ScheduledExecutorService timer =
             Executors.newScheduledThreadPool(
                     2, Thread.ofPlatform().daemon().name("heartbeat-", 0).factory());
@@ -55,19 +57,28 @@ public class HeartbeatMonitor {
     private volatile ReplicaState state = ReplicaState.UNKNOWN;
     private volatile boolean asked;
 
+    /** While it is set, the state gets so old that reads go to the primary. */
+    private volatile boolean resting;
+
+    private long quietBeats;
+
     HeartbeatMonitor(
             AgroalDataSource primary,
             @DataSource("replica") AgroalDataSource replica,
             DatabaseClock clock,
             ReplicaConfig config,
+            Activity activity,
             MeterRegistry metrics) {
         this.primary = primary;
         this.replica = replica;
         this.clock = clock;
         this.config = config;
+        this.activity = activity;
         metrics.gauge("dao.replica.lag.seconds", this, monitor -> monitor.state.lagMicros() / 1e6);
         metrics.gauge(
-                "dao.replica.reachable", this, monitor -> monitor.state().reachable() ? 1 : 0);
+                "dao.replica.reachable",
+                this,
+                monitor -> (monitor.resting ? monitor.state : monitor.state()).reachable() ? 1 : 0);
         metrics.gauge("dao.clock.offset.seconds", clock, own -> own.offsetMicros() / 1e6);
     }
 
@@ -114,6 +125,18 @@ public class HeartbeatMonitor {
     }
 
     private void beat() {
+        if (!activity.isQuiet()) {
+            writeBeat();
+            resting = false;
+        } else if (quietBeats++ % Activity.QUIET_SECONDS == 0) {
+            resting = true;
+            // In this order, the replica has had time for the heartbeat that it is compared with.
+            readReplica();
+            writeBeat();
+        }
+    }
+
+    private void writeBeat() {
         try (Connection connection = primary.getConnection();
                 PreparedStatement beat = connection.prepareStatement(BEAT)) {
             beat.executeUpdate();
@@ -140,10 +163,13 @@ public class HeartbeatMonitor {
     }
 
     private void check() {
-        if (!asked && System.nanoTime() - checkedAt < RELAXED_NANOS) {
-            return;
+        if (!resting && (asked || System.nanoTime() - checkedAt >= RELAXED_NANOS)) {
+            asked = false;
+            readReplica();
         }
-        asked = false;
+    }
+
+    private void readReplica() {
         try (Connection connection = replica.getConnection()) {
             long applied = readBeat(connection);
             state = new ReplicaState(true, applied, Math.max(0, lastBeat - applied));
