@@ -95,6 +95,10 @@ final class FrontVerticle extends AbstractVerticle {
                         // Only HTTP/1.1 without TLS: an upgrade would bypass our checks.
                         .setHttp2ClearTextEnabled(false)
                         .setUseAlpn(false)
+                        // There are no WebSockets, and the handler for their compression would see
+                        // every message.
+                        .setPerFrameWebSocketCompressionSupported(false)
+                        .setPerMessageWebSocketCompressionSupported(false)
                         .setInitialSettings(streams(limits))
                         .setHttp2RstFloodMaxRstFramePerWindow(http.maxResets())
                         .setHttp2RstFloodWindowDuration((int) RESET_WINDOW.toSeconds())

@@ -63,10 +63,21 @@ final class VerifiedTokenCache {
     private record Remembered(VerifiedToken token, String keyId, Key key) {}
 
     private record Digest(long a, long b, long c, long d) {
+        /** Copied for each use, which is cheaper than looking the algorithm up. */
+        private static final MessageDigest EMPTY = sha256();
+
         static Digest of(String token) {
             ByteBuffer hash =
-                    ByteBuffer.wrap(sha256().digest(token.getBytes(StandardCharsets.UTF_8)));
+                    ByteBuffer.wrap(copy().digest(token.getBytes(StandardCharsets.UTF_8)));
             return new Digest(hash.getLong(), hash.getLong(), hash.getLong(), hash.getLong());
+        }
+
+        private static MessageDigest copy() {
+            try {
+                return (MessageDigest) EMPTY.clone();
+            } catch (CloneNotSupportedException _) {
+                return sha256();
+            }
         }
 
         private static MessageDigest sha256() {

@@ -9,6 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Reads from the primary. While it is unavailable, reads from the replica, if that is fresh enough.
@@ -32,7 +33,7 @@ public class PrimaryFirstReads {
     /** Runs {@code query} on data that is fresh enough for the current request. */
     public <T> T read(SqlFunction<Connection, T> query) {
         return read(
-                        freshness.required(),
+                        freshness::required,
                         connection -> new Versioned<>(0, query.apply(connection)),
                         query)
                 .value();
@@ -45,14 +46,17 @@ public class PrimaryFirstReads {
      */
     public <T> Versioned<T> read(long required, SqlFunction<Connection, T> query) {
         return read(
-                required,
+                () -> required,
                 connection ->
                         new Versioned<>(PrimaryTime.micros(connection), query.apply(connection)),
                 query);
     }
 
+    /**
+     * @param required only needed for the replica; finding it out takes a call to Redis
+     */
     private <T> Versioned<T> read(
-            long required,
+            LongSupplier required,
             SqlFunction<Connection, Versioned<T>> onPrimary,
             SqlFunction<Connection, T> onReplica) {
         if (System.nanoTime() - nextTry.get() >= 0) {
@@ -65,6 +69,6 @@ public class PrimaryFirstReads {
                 nextTry.set(System.nanoTime() + PAUSE_NANOS);
             }
         }
-        return replica.read(required, onReplica);
+        return replica.read(required.getAsLong(), onReplica);
     }
 }

@@ -164,7 +164,6 @@ public class MembershipService {
     }
 
     /** The active member with this account id, as the primary has it now. */
-    @Transactional
     public Optional<MemberView> find(UUID spaceId, UUID accountId) {
         return roster.member(spaceId, accountId);
     }

@@ -60,7 +60,6 @@ public class Roster {
     }
 
     /** The active member with this account id. */
-    @Transactional
     public Optional<MemberView> member(UUID spaceId, UUID accountId) {
         return primary.call(c -> MemberRows.find(c, spaceId, accountId));
     }

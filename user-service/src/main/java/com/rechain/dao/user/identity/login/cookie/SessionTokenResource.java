@@ -139,7 +139,7 @@ public class SessionTokenResource {
 
     private Response refreshed(OpenedSession session) {
         return accounts.findActive(session.accountId())
-                .map(account -> responses.of(session, account))
+                .map(account -> responses.withTokens(session, account))
                 .orElseGet(this::refused);
     }
 

@@ -38,6 +38,11 @@ public class SignedInResponses {
     public Response of(OpenedSession session, AccountView account, NewCookie... others) {
         // The replica may not have a new account yet, so its holder reads from the primary for now.
         writes.note(account.id());
+        return withTokens(session, account, others);
+    }
+
+    /** The same for a session that began earlier. */
+    Response withTokens(OpenedSession session, AccountView account, NewCookie... others) {
         String accessToken = tokens.issue(account.id(), account.handle(), session.id());
         return Response.ok(
                         new SignedInView(
