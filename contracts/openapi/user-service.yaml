@@ -1799,6 +1799,22 @@ components:
           $ref: "#/components/schemas/Instant"
         expiresAt:
           $ref: "#/components/schemas/Instant"
+    OwnMembership:
+      type: object
+      required:
+      - role
+      - weight
+      - joinedAt
+      properties:
+        role:
+          $ref: "#/components/schemas/Role"
+        weight:
+          type: string
+          examples:
+          - "250"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        joinedAt:
+          $ref: "#/components/schemas/Instant"
     OwnSpace:
       type: object
       required:
@@ -3009,6 +3025,23 @@ components:
           $ref: "#/components/schemas/Limits"
           type: object
           description: The limits of the platform
+    SpaceOverview:
+      type: object
+      required:
+      - space
+      - settings
+      - membership
+      properties:
+        space:
+          $ref: "#/components/schemas/Space"
+        settings:
+          $ref: "#/components/schemas/SpaceSettingsVersion"
+        membership:
+          description: Null if the caller is not a member
+          anyOf:
+          - $ref: "#/components/schemas/OwnMembership"
+            type: object
+          - type: "null"
     SpaceSettings:
       type: object
       required:
@@ -12485,6 +12518,61 @@ paths:
                 $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
+  /api/v1/spaces/{idOrSlug}/overview:
+    get:
+      summary: A space with its settings and my membership
+      operationId: getSpaceOverview
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpaceOverview"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces/{idOrSlug}/power/{userId}:
     get:
       summary: "The weight of a member in a space, and its reasons"

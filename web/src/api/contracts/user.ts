@@ -1361,6 +1361,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/spaces/{idOrSlug}/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A space with its settings and my membership */
+        get: operations["getSpaceOverview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/spaces/{idOrSlug}/power/{userId}": {
         parameters: {
             query?: never;
@@ -2630,6 +2647,12 @@ export interface components {
              */
             weight?: string;
         };
+        OwnMembership: {
+            joinedAt: components["schemas"]["Instant"];
+            role: components["schemas"]["Role"];
+            /** @example 250 */
+            weight: string;
+        };
         OwnSpace: {
             joinedAt: components["schemas"]["Instant"];
             role: components["schemas"]["Role"];
@@ -3205,6 +3228,12 @@ export interface components {
              */
             openProposals: number | null;
             spaceId: components["schemas"]["UUID"];
+        };
+        SpaceOverview: {
+            /** @description Null if the caller is not a member */
+            membership: components["schemas"]["OwnMembership"] | null;
+            settings: components["schemas"]["SpaceSettingsVersion"];
+            space: components["schemas"]["Space"];
         };
         SpaceSettings: {
             /** @description Voting rules that differ from the defaults of the voting system. */
@@ -5473,6 +5502,28 @@ export interface operations {
                 };
                 content: {
                     "text/plain": string;
+                };
+            };
+        };
+    };
+    getSpaceOverview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                idOrSlug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SpaceOverview"];
                 };
             };
         };

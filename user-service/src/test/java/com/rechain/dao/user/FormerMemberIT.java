@@ -75,6 +75,7 @@ class FormerMemberIT {
                         "GET " + SPACE + "/members",
                         "GET " + SPACE + "/members/export",
                         "GET " + SPACE + "/members/export/checksum",
+                        "GET " + SPACE + "/overview",
                         "GET " + SPACE + "/settings",
                         "GET " + SPACE + "/power/{userId}",
                         "GET " + SPACE + "/electorate",

@@ -15,6 +15,11 @@ public class SettingsReads {
         this.reads = reads;
     }
 
+    /** The current settings. */
+    public SettingsView latest(UUID spaceId) {
+        return reads.read(c -> SettingsRows.latest(c, spaceId));
+    }
+
     /** The settings of {@code version}; the latest ones if it is null. */
     Optional<SettingsView> find(UUID spaceId, @Nullable Long version) {
         return reads.read(c ->

@@ -1,9 +1,11 @@
 package com.rechain.dao.user.spaces.settings;
 
+import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.user.spaces.settings.content.CanonicalSettings;
 import com.rechain.dao.user.spaces.settings.content.Settings;
+import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -16,10 +18,12 @@ import org.jspecify.annotations.Nullable;
 class SettingsVersions {
     private final Primary primary;
     private final Outbox outbox;
+    private final Invalidations invalidations;
 
-    SettingsVersions(Primary primary, Outbox outbox) {
+    SettingsVersions(Primary primary, Outbox outbox, Invalidations invalidations) {
         this.primary = primary;
         this.outbox = outbox;
+        this.invalidations = invalidations;
     }
 
     /**
@@ -44,6 +48,7 @@ class SettingsVersions {
                 spaceId,
                 new GovernanceChanged(
                         spaceId, next.version(), hash, wanted, setBy, proposalId, now));
+        invalidations.afterCommit(PublicSpaceCache.sharedCacheTags(spaceId));
         return next;
     }
 }

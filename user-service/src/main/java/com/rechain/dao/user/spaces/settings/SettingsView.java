@@ -18,15 +18,11 @@ public record SettingsView(
         @Schema(description = "The proposal that changed them.") @Nullable UUID proposalId,
         @Nullable Instant setAt) {
 
+    private static final String DEFAULT_HASH =
+            CanonicalSettings.hash(CanonicalSettings.text(Settings.DEFAULT));
+
     /** The default settings of a space. */
     static SettingsView defaults(UUID spaceId) {
-        return new SettingsView(
-                spaceId,
-                0,
-                CanonicalSettings.hash(CanonicalSettings.text(Settings.DEFAULT)),
-                Settings.DEFAULT,
-                null,
-                null,
-                null);
+        return new SettingsView(spaceId, 0, DEFAULT_HASH, Settings.DEFAULT, null, null, null);
     }
 }

@@ -156,7 +156,7 @@ public class SpaceResource {
         SpaceKey key = SpaceKey.parse(idOrSlug);
         Optional<PreparedResponse> open = cache.find(key);
         if (open.isPresent()) {
-            List<String> tags = PublicSpaceCache.sharedCacheTags(open.get());
+            List<String> tags = PublicSpaceCache.sharedCacheTags(open.get().scope());
             return responses.shared(open.get(), known, tags).build();
         }
         return caller.userId()

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.notNullValue;
 
+import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.Person;
@@ -25,6 +26,36 @@ import org.junit.jupiter.api.Test;
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "users"))
 class DirectoryIT {
+    @Test
+    void theOverviewOfASpaceHasItsSettingsAndMyMembership() {
+        Person ada = Person.create();
+        Person ben = Person.create();
+        UUID space = ada.founds("PUBLIC");
+        ben.joins(space);
+        ada.puts(space, ben, Map.of("weight", "7"));
+        String slug = fresh().get("/api/v1/spaces/{id}", space).path("slug");
+
+        fresh(ben.asks())
+                .get("/api/v1/spaces/{slug}/overview", slug)
+                .then()
+                .statusCode(200)
+                .header("Cache-Control", Caching.FOR_THE_CALLER)
+                .body("space.id", equalTo(space.toString()))
+                .body(
+                        "settings",
+                        equalTo(fresh().get("/api/v1/spaces/{id}/settings", space).path("")))
+                .body("membership.role", equalTo("MEMBER"))
+                .body("membership.weight", equalTo("7"));
+        fresh().get("/api/v1/spaces/{id}/overview", space)
+                .then()
+                .statusCode(200)
+                .header("Cache-Control", Caching.FOR_EVERYONE)
+                .header("Cache-Tag", "space:" + space)
+                .body("membership", equalTo(null));
+        fresh().get("/api/v1/spaces/{id}/overview", ada.founds("PRIVATE")).then().statusCode(404);
+        fresh().get("/api/v1/spaces/-/overview").then().statusCode(404);
+    }
+
     @Test
     void mySpacesComeWithMyRoleAndWeight() {
         Person ada = Person.create();

@@ -13,6 +13,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Caches, as ready responses, the spaces that are not private and the list of the newest public
@@ -70,9 +71,9 @@ public class PublicSpaceCache {
         return List.of(Tags.of("space", space.id()), Tags.of("space", space.slug()), LIST);
     }
 
-    /** The tags by which shared caches on the way can purge the response. */
-    public static List<String> sharedCacheTags(PreparedResponse space) {
-        return List.of(Tags.of("space", space.scope()));
+    /** The tags by which shared caches on the way can purge responses about a space. */
+    public static List<String> sharedCacheTags(UUID spaceId) {
+        return List.of(Tags.of("space", spaceId));
     }
 
     public Optional<PreparedResponse> find(SpaceKey key) {

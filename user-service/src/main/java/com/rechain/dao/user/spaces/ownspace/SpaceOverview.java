@@ -1,0 +1,26 @@
+package com.rechain.dao.user.spaces.ownspace;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.user.spaces.settings.SettingsView;
+import com.rechain.dao.user.spaces.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.weight.Weight;
+import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** What the pages of a space need to know of it and of their reader. */
+@JsonInclude(JsonInclude.Include.ALWAYS)
+public record SpaceOverview(
+        SpaceView space,
+        SettingsView settings,
+        @Schema(description = "Null if the caller is not a member")
+                @Nullable OwnMembership membership) {
+
+    /** What the caller is in a space. */
+    public record OwnMembership(
+            SpaceRole role,
+            @Schema(implementation = String.class, examples = "250", pattern = Weight.FORM)
+                    Weight weight,
+            Instant joinedAt) {}
+}
