@@ -243,6 +243,7 @@ components:
       required:
       - items
       - nextCursor
+      - discussion
       properties:
         items:
           type: array
@@ -252,6 +253,8 @@ components:
           type:
           - string
           - "null"
+        discussion:
+          $ref: "#/components/schemas/Discussion"
     CommentReport:
       type: object
       required:

@@ -682,6 +682,7 @@ export interface components {
             revisions: components["schemas"]["CommentRevision"][];
         };
         CommentPage: {
+            discussion: components["schemas"]["Discussion"];
             items: components["schemas"]["Comment"][];
             nextCursor: string | null;
         };

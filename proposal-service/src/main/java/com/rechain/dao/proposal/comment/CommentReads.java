@@ -7,11 +7,14 @@ import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.replica.freshness.Freshness;
 import com.rechain.dao.platform.response.PreparedResponse;
 import com.rechain.dao.platform.response.ResponseCache;
 import com.rechain.dao.platform.response.ResponseCacheFactory;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.proposal.ProposalConfig;
+import com.rechain.dao.proposal.comment.discussion.DiscussionView;
+import com.rechain.dao.proposal.comment.discussion.Discussions;
 import com.rechain.dao.proposal.proposal.api.PageParameters;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -38,22 +42,47 @@ public class CommentReads {
     private static final String TAG = "comments";
     private static final int WARMED = 50;
 
-    private final ResponseCache<UUID> firstPages;
+    /** The usual size of a page, and that which the web app asks for. */
+    private static final Set<Integer> CACHED_SIZES = Set.of(PageLimit.DEFAULT, 50);
+
+    private record Key(UUID proposalId, int limit) {
+        static Key parse(String text) {
+            String[] parts = text.split(" ", 2);
+            // Earlier versions have only the id.
+            return new Key(
+                    UUID.fromString(parts[0]),
+                    parts.length > 1 ? Integer.parseInt(parts[1]) : PageLimit.DEFAULT);
+        }
+
+        /** What {@link #parse} reads. */
+        @Override
+        public String toString() {
+            return proposalId + " " + limit;
+        }
+    }
+
+    private final ResponseCache<Key> firstPages;
     private final ResponseCacheFactory responseCaches;
     private final ReplicaReads reads;
+    private final Freshness freshness;
 
-    CommentReads(ResponseCacheFactory responseCaches, ReplicaReads reads, ProposalConfig config) {
+    CommentReads(
+            ResponseCacheFactory responseCaches,
+            ReplicaReads reads,
+            Freshness freshness,
+            ProposalConfig config) {
         this.responseCaches = responseCaches;
         this.reads = reads;
+        this.freshness = freshness;
 
         firstPages =
                 responseCaches.create(
-                        ResponseCacheFactory.<UUID>named(
+                        ResponseCacheFactory.<Key>named(
                                         "comments", "the first comments of a proposal")
-                                .keyedBy("its id", UUID::fromString)
+                                .keyedBy("its id, and the size of the page", Key::parse)
                                 .living(config.cache().ttl())
                                 .upTo(config.cache().maximumBytes())
-                                .taggedBy(id -> List.of(tag(id)))
+                                .taggedBy(key -> List.of(tag(key.proposalId())))
                                 .purgingAtTheEdge(TAG)
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
@@ -67,23 +96,37 @@ public class CommentReads {
     }
 
     /** The page of comments after {@code cursor}. */
-    Page<CommentView> page(UUID proposalId, int limit, @Nullable String cursor) {
-        return reads.read(connection -> read(connection, proposalId, limit, cursor));
+    CommentPage page(UUID proposalId, int limit, @Nullable String cursor) {
+        return page(proposalId, limit, cursor, freshness.required()).value();
+    }
+
+    /** Whether first pages of this size are cached. */
+    static boolean isCached(int limit) {
+        return CACHED_SIZES.contains(limit);
     }
 
     /** The first page, which is the same for everyone. */
-    PreparedResponse firstPage(UUID proposalId) {
-        return firstPages.find(proposalId).orElseThrow();
+    PreparedResponse firstPage(UUID proposalId, int limit) {
+        return firstPages.find(new Key(proposalId, limit)).orElseThrow();
     }
 
-    private Versioned<Optional<PreparedResponse>> load(UUID proposalId, long required) {
-        Versioned<Page<CommentView>> page =
-                reads.read(
-                        required,
-                        connection -> read(connection, proposalId, PageLimit.DEFAULT, null));
+    private Versioned<Optional<PreparedResponse>> load(Key key, long required) {
+        Versioned<CommentPage> page = page(key.proposalId(), key.limit(), null, required);
         return new Versioned<>(
                 page.version(),
                 Optional.of(responseCaches.forEveryone(PreparedResponse.EVERYWHERE, page.value())));
+    }
+
+    private Versioned<CommentPage> page(
+            UUID proposalId, int limit, @Nullable String cursor, long required) {
+        Versioned<Page<CommentView>> page =
+                reads.read(required, connection -> read(connection, proposalId, limit, cursor));
+        Versioned<DiscussionView> discussion =
+                reads.read(required, connection -> Discussions.find(connection, proposalId));
+        return new Versioned<>(
+                Math.min(page.version(), discussion.version()),
+                new CommentPage(
+                        page.value().items(), page.value().nextCursor(), discussion.value()));
     }
 
     private static Page<CommentView> read(

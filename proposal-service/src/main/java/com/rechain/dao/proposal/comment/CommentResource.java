@@ -5,7 +5,6 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.idempotency.IdempotentRequest;
-import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.response.ConditionalResponses;
@@ -82,10 +81,6 @@ public class CommentResource {
         this.caller = caller;
     }
 
-    /** A page of comments, for the OpenAPI document only. */
-    @Schema(name = "CommentPage")
-    record CommentPage(List<CommentView> items, @Nullable String nextCursor) {}
-
     @GET
     @Operation(
             operationId = "listComments",
@@ -112,21 +107,22 @@ public class CommentResource {
             @QueryParam("cursor") @Nullable String cursor,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
         int size = PageParameters.limit(limit);
-        if (cursor == null && size == PageLimit.DEFAULT) {
-            Optional<UUID> openSpace = proposals.openSpace(id);
-            if (openSpace.isPresent()) {
-                return responses
-                        .shared(reads.firstPage(id), ifNoneMatch, tags(id, openSpace.get()))
-                        .build();
-            }
+        boolean isCached = cursor == null && CommentReads.isCached(size);
+        Optional<UUID> openSpace = isCached ? proposals.openSpace(id) : Optional.empty();
+        if (openSpace.isPresent()) {
+            return responses
+                    .shared(reads.firstPage(id, size), ifNoneMatch, tags(id, openSpace.get()))
+                    .build();
         }
         return AccessResponses.whenVisible(
                 proposals.findVisible(id, caller.userId().orElse(null)),
                 id,
                 _ ->
-                        Response.ok(reads.page(id, size, cursor))
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
-                                .build());
+                        isCached
+                                ? responses.personal(reads.firstPage(id, size), ifNoneMatch).build()
+                                : Response.ok(reads.page(id, size, cursor))
+                                        .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                                        .build());
     }
 
     @POST

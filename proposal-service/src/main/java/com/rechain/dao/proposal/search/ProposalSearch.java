@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Lists and searches proposals on the replica. The first pages of public lists are cached. */
+/** Lists and searches proposals on the replica. The first pages of common lists are cached. */
 @Startup
 @ApplicationScoped
 public class ProposalSearch {
@@ -76,19 +76,22 @@ public class ProposalSearch {
                         : access.ofSpace(filter.spaceId(), viewer);
         return switch (spaceAccess) {
             case OPEN -> open(filter);
-            case MEMBERS -> new ReadOutcome.Personal(read(filter, freshness.required()).value());
+            case MEMBERS -> new ReadOutcome.Personal(response(filter));
             case HIDDEN -> new ReadOutcome.Hidden();
             case UNKNOWN -> new ReadOutcome.Unknown();
         };
     }
 
     private ReadOutcome open(ProposalFilter filter) {
-        if (filter.isCommon()) {
-            ListKey key = new ListKey(filter.spaceId(), filter.state(), filter.sort());
-            return new ReadOutcome.Shared(lists.find(key).orElseThrow());
-        }
-        PreparedResponse response = read(filter, freshness.required()).value();
+        PreparedResponse response = response(filter);
         return filter.own() ? new ReadOutcome.Personal(response) : new ReadOutcome.Shared(response);
+    }
+
+    private PreparedResponse response(ProposalFilter filter) {
+        return filter.isCommon()
+                ? lists.find(new ListKey(filter.spaceId(), filter.state(), filter.sort()))
+                        .orElseThrow()
+                : read(filter, freshness.required()).value();
     }
 
     private Versioned<Optional<PreparedResponse>> load(ListKey key, long required) {

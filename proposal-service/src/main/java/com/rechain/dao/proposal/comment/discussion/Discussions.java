@@ -9,6 +9,7 @@ import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.comment.discussion.ModerationLog.Subject;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -59,8 +60,13 @@ public class Discussions {
     }
 
     public DiscussionView find(UUID proposalId) {
-        return reads.read(connection ->
-                        Sql.of(FIND).with(proposalId).first(connection, Discussions::closed))
+        return reads.read(connection -> find(connection, proposalId));
+    }
+
+    public static DiscussionView find(Connection connection, UUID proposalId) throws SQLException {
+        return Sql.of(FIND)
+                .with(proposalId)
+                .first(connection, Discussions::closed)
                 .orElseGet(() -> DiscussionView.open(proposalId));
     }
 

@@ -1,10 +1,12 @@
 package com.rechain.dao.proposal.comment.moderation;
 
 import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.proposal.comment.CommentReads;
 import com.rechain.dao.proposal.comment.discussion.DiscussionView;
 import com.rechain.dao.proposal.comment.discussion.Discussions;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;
@@ -19,6 +21,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -39,16 +42,19 @@ public class DiscussionResource {
     private final Discussions discussions;
     private final ModeratorCheck moderators;
     private final ProposalAccess access;
+    private final Invalidations invalidations;
     private final CurrentCaller caller;
 
     DiscussionResource(
             Discussions discussions,
             ModeratorCheck moderators,
             ProposalAccess access,
+            Invalidations invalidations,
             CurrentCaller caller) {
         this.discussions = discussions;
         this.moderators = moderators;
         this.access = access;
+        this.invalidations = invalidations;
         this.caller = caller;
     }
 
@@ -127,6 +133,7 @@ public class DiscussionResource {
                                             id,
                                             userId,
                                             Objects.requireNonNull(given.reason()));
+                                    invalidations.now(List.of(CommentReads.tag(id)));
                                     return Response.noContent().build();
                                 }));
     }

@@ -14,6 +14,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
@@ -61,6 +62,26 @@ class ModerationIT {
         member = space.aMember(1);
         moderator = space.aMember("MODERATOR", 1);
         proposal = aPublished(space.id(), space.aMember(5));
+    }
+
+    @Test
+    void aCachedPageOfCommentsTellsWhetherTheDiscussionIsOpen() {
+        String page = PROPOSAL + "/comments?limit=50";
+        given().get(page, proposal)
+                .then()
+                .body("discussion.open", equalTo(true))
+                .header("Cache-Control", Caching.FOR_EVERYONE);
+
+        as(moderator)
+                .body(REASON)
+                .post(PROPOSAL + "/discussion/close", proposal)
+                .then()
+                .statusCode(204);
+
+        given().get(page, proposal)
+                .then()
+                .body("discussion.open", equalTo(false))
+                .body("discussion.reason", equalTo(REASON.get("reason")));
     }
 
     @Test

@@ -1,0 +1,11 @@
+package com.rechain.dao.proposal.comment;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.proposal.comment.discussion.DiscussionView;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A page of comments, and whether more can be added. */
+@JsonInclude(JsonInclude.Include.ALWAYS)
+record CommentPage(
+        List<CommentView> items, @Nullable String nextCursor, DiscussionView discussion) {}
