@@ -850,6 +850,24 @@ components:
           - The benches are needed first.
           maxLength: 5000
           description: Why; public with the ballot
+    BallotStatus:
+      type: object
+      required:
+      - voter
+      - ballot
+      properties:
+        voter:
+          description: Null if I am not in the electorate
+          anyOf:
+          - $ref: "#/components/schemas/VoterView"
+            type: object
+          - type: "null"
+        ballot:
+          description: Null if I have not voted
+          anyOf:
+          - $ref: "#/components/schemas/MyBallot"
+            type: object
+          - type: "null"
     Bar:
       type: object
       required:
@@ -1413,6 +1431,36 @@ components:
       type: string
       format: uuid
       pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    VoteOverview:
+      type: object
+      required:
+      - pending
+      - voted
+      - ineligible
+      - summaries
+      properties:
+        pending:
+          $ref: "#/components/schemas/PagePendingVote"
+          type: object
+          description: The first page of /users/me/pending-votes
+        voted:
+          type: array
+          items:
+            $ref: "#/components/schemas/MyVote"
+          description: The first page of /users/me/votes
+        ineligible:
+          type:
+          - array
+          - "null"
+          items:
+            $ref: "#/components/schemas/IneligibleVote"
+          description: As /users/me/ineligible-votes; null if it cannot be found at
+            the moment
+        summaries:
+          type: array
+          items:
+            $ref: "#/components/schemas/VoteSummary"
+          description: Those of the pending votes and of those that I have voted on
     VoteStanding:
       type: object
       required:
@@ -2231,6 +2279,93 @@ paths:
                     status: 422
                     detail: Explains what is wrong with this request.
                     code: invalid-ballot
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/ballot/status:
+    get:
+      summary: "My weight on a proposal and my ballot, as far as I have them"
+      operationId: ballotStatus
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The status
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BallotStatus"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
         default:
           description: Any other error
@@ -4111,6 +4246,73 @@ paths:
                 $ref: "#/components/schemas/PagePendingVote"
         "400":
           description: "malformed-request: limit or cursor"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/users/me/vote-overview:
+    get:
+      summary: "My votes for a start page: those that await me, those I have voted\
+        \ on, and how they stand"
+      operationId: voteOverview
+      tags:
+      - votes
+      responses:
+        "200":
+          description: The votes
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoteOverview"
+        "400":
+          description: malformed-request
           content:
             application/problem+json:
               schema:

@@ -53,3 +53,6 @@
 - statement: "status = 'PUBLISHED' AND started_at IS NOT NULL AND id > ?"
   finding: filesort at proposal
   because: Lists the running votes, once, when notification-service is installed.
+- statement: "FROM box FORCE INDEX (ix_box_state_space_ends_at)"
+  finding: filesort at box
+  because: Sorts the open votes of one person's spaces. An index in their order would have the votes of all spaces.

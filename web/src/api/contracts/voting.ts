@@ -46,6 +46,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/proposals/{id}/ballot/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** My weight on a proposal and my ballot, as far as I have them */
+        get: operations["ballotStatus"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/proposals/{id}/ballots": {
         parameters: {
             query?: never;
@@ -320,6 +337,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/users/me/vote-overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** My votes for a start page: those that await me, those I have voted on, and how they stand */
+        get: operations["voteOverview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/users/me/votes": {
         parameters: {
             query?: never;
@@ -395,6 +429,12 @@ export interface components {
              * @example The benches are needed first.
              */
             reason?: string | null;
+        };
+        BallotStatus: {
+            /** @description Null if I have not voted */
+            ballot: components["schemas"]["MyBallot"] | null;
+            /** @description Null if I am not in the electorate */
+            voter: components["schemas"]["VoterView"] | null;
         };
         Bar: {
             base: components["schemas"]["Measure"];
@@ -986,6 +1026,16 @@ export interface components {
         };
         /** Format: uuid */
         UUID: string;
+        VoteOverview: {
+            /** @description As /users/me/ineligible-votes; null if it cannot be found at the moment */
+            ineligible: components["schemas"]["IneligibleVote"][] | null;
+            /** @description The first page of /users/me/pending-votes */
+            pending: components["schemas"]["PagePendingVote"];
+            /** @description Those of the pending votes and of those that I have voted on */
+            summaries: components["schemas"]["VoteSummary"][];
+            /** @description The first page of /users/me/votes */
+            voted: components["schemas"]["MyVote"][];
+        };
         VoterView: {
             /** @description The flows of the voter's own weight to delegates, who vote with it unless the voter does */
             given: components["schemas"]["Flow"][];
@@ -1148,6 +1198,28 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BallotPreview"];
+                };
+            };
+        };
+    };
+    ballotStatus: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The status */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BallotStatus"];
                 };
             };
         };
@@ -1491,6 +1563,26 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PagePendingVote"];
+                };
+            };
+        };
+    };
+    voteOverview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The votes */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VoteOverview"];
                 };
             };
         };

@@ -92,6 +92,7 @@ public final class PublicRoutes {
                         readOnly("/api/v1/users/me/ballots", VOTING),
                         readOnly("/api/v1/users/me/ineligible-votes", VOTING),
                         readOnly("/api/v1/users/me/pending-votes", VOTING),
+                        readOnly("/api/v1/users/me/vote-overview", VOTING),
                         readOnly("/api/v1/users/me/votes", VOTING),
                         readOnly("/api/v1/vote-summaries", VOTING),
                         plain("/api/v1/notifications/**", NOTIFICATION).unshared(),

@@ -1,5 +1,7 @@
 package com.rechain.dao.voting.box;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.rules.Rules;
@@ -54,6 +56,10 @@ public final class BoxRows {
             """;
     private static final String OPEN =
             "SELECT proposal_id FROM box WHERE state = 'OPEN' ORDER BY ends_at LIMIT ?";
+
+    /** Rules by their text. Most votes of a space have the same, and lists read many at once. */
+    private static final Cache<String, Rules> RULES =
+            Caffeine.newBuilder().maximumSize(1_000).build();
 
     private BoxRows() {}
 
@@ -215,7 +221,7 @@ public final class BoxRows {
                 Columns.id(row, 1),
                 Columns.id(row, 2),
                 TextListJson.read(row.getString(3)),
-                Rules.parse(row.getString(4)).orElseThrow(),
+                RULES.get(row.getString(4), text -> Rules.parse(text).orElseThrow()),
                 row.getString(5),
                 Columns.instant(row, 6),
                 Columns.instant(row, 7),

@@ -9,6 +9,7 @@ import com.rechain.dao.voting.electorate.FlowRows.FlowQuery;
 import com.rechain.dao.voting.electorate.VoterView.FlowView;
 import com.rechain.dao.voting.electorate.invitee.InviteeRows;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,16 @@ public class ElectorateReads {
     }
 
     public Optional<Voter> voter(UUID proposalId, UUID voterId) {
-        return reads.read(connection -> ElectorateRows.voter(connection, proposalId, voterId));
+        return entry(proposalId, voterId).map(ElectorateRows.Entry::voter);
+    }
+
+    Optional<ElectorateRows.Entry> entry(UUID proposalId, UUID voterId) {
+        return reads.read(connection -> ElectorateRows.entry(connection, proposalId, voterId));
     }
 
     /** The voter's weight, with the delegations that it comes from and goes to. */
-    VoterView explained(Box box, Voter voter) {
+    VoterView explained(Box box, ElectorateRows.Entry entry) {
+        Voter voter = entry.voter();
         UUID proposalId = box.proposalId();
         FlowQuery query = new FlowQuery(proposalId, voter.voterId(), BEFORE_ALL, PageLimit.MAXIMUM);
         return reads.read(connection ->
@@ -47,8 +53,10 @@ public class ElectorateReads {
                                 ? InviteeRows.inviteeOf(connection, proposalId, voter.voterId())
                                         .orElse(null)
                                 : null,
-                        FlowRows.received(connection, query),
-                        FlowRows.given(connection, query)));
+                        voter.sourcesRoot() == null
+                                ? List.of()
+                                : FlowRows.received(connection, query),
+                        entry.delegated() ? FlowRows.given(connection, query) : List.of()));
     }
 
     /** A page of the weight that a voter received, in the order in which sourcesRoot hashes it. */

@@ -5,11 +5,9 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.electorate.VoterView.FlowView;
-import com.rechain.dao.voting.electorate.invitee.InviteeService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -17,7 +15,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,19 +33,19 @@ public class ElectorateResource {
     private final BoxAccess access;
     private final Boxes boxes;
     private final ElectorateReads electorates;
-    private final InviteeService invitees;
+    private final VoterLookup voters;
     private final CurrentCaller caller;
 
     ElectorateResource(
             BoxAccess access,
             Boxes boxes,
             ElectorateReads electorates,
-            InviteeService invitees,
+            VoterLookup voters,
             CurrentCaller caller) {
         this.access = access;
         this.boxes = boxes;
         this.electorates = electorates;
-        this.invitees = invitees;
+        this.voters = voters;
         this.caller = caller;
     }
 
@@ -94,8 +91,9 @@ public class ElectorateResource {
             description = "not-found: no such voter or proposal, or you may not see the proposal")
     public Response voter(@PathParam("id") UUID proposalId, @PathParam("userId") UUID userId) {
         return access.find(proposalId, caller.userId())
-                .flatMap(box -> explained(box, userId))
-                .map(view -> Response.ok(view).build())
+                .flatMap(box ->
+                        voters.find(box, userId, caller.userId().equals(Optional.of(userId))))
+                .map(found -> Response.ok(found.view()).build())
                 .orElseGet(ElectorateResource::noVoter);
     }
 
@@ -130,32 +128,6 @@ public class ElectorateResource {
                 .map(box -> received(box, userId, size, cursor))
                 .map(page -> Response.ok(page).build())
                 .orElseGet(BoxResponses::noProposal);
-    }
-
-    private Optional<VoterView> explained(Box box, UUID userId) {
-        Optional<VoterView> view =
-                electorates
-                        .voter(box.proposalId(), userId)
-                        .or(() -> admitted(box, userId))
-                        .map(voter -> electorates.explained(box, voter));
-        return boxes.isSealed(box) ? view.map(VoterView::sealed) : view;
-    }
-
-    /** The entry of a caller who may just have accepted an invitation. */
-    private Optional<Voter> admitted(Box box, UUID userId) {
-        if (!caller.userId().equals(Optional.of(userId))) {
-            return Optional.empty();
-        }
-        return switch (invitees.admit(userId, box)) {
-            case INVITED -> electorates.voter(box.proposalId(), userId);
-            case NOT_INVITED -> Optional.empty();
-            case UNKNOWN ->
-                    throw new ProblemException(
-                            PlatformProblem.UNAVAILABLE
-                                    .with(
-                                            "Your invitations cannot be looked up at the moment. Try again.")
-                                    .retryAfter(Duration.ofSeconds(1)));
-        };
     }
 
     /** An electorate that is still being written is not shown. */

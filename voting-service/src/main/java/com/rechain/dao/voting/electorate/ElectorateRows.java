@@ -21,8 +21,11 @@ public final class ElectorateRows {
             """;
     private static final String VOTER =
             """
-            SELECT entry.voter_id, entry.own_weight, entry.received_weight, entry.sources_root, entry.overridden_weight
+            SELECT entry.voter_id, entry.own_weight, entry.received_weight, entry.sources_root, entry.overridden_weight,
+                box.delegated, ballot.revision
             FROM electorate JOIN electorate_entry entry ON entry.proposal_id = electorate.proposal_id
+            JOIN box ON box.proposal_id = electorate.proposal_id
+            LEFT JOIN ballot ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
             WHERE electorate.proposal_id = ? AND electorate.state = 'READY' AND entry.voter_id = ?\
             """;
 
@@ -30,6 +33,11 @@ public final class ElectorateRows {
             "SELECT weight_decimals, weight_unit FROM electorate WHERE proposal_id = ?";
 
     private ElectorateRows() {}
+
+    /**
+     * @param delegated whether anybody in the electorate has delegated weight
+     */
+    record Entry(Voter voter, boolean delegated, boolean hasBallot) {}
 
     /** How the weights of a vote are read. It is final once the electorate is READY. */
     public static WeightScale scale(Connection connection, UUID proposalId) throws SQLException {
@@ -53,23 +61,22 @@ public final class ElectorateRows {
      * The entry of a voter; empty until the electorate is READY, because its entries may be
      * incomplete.
      */
-    static Optional<Voter> voter(Connection connection, UUID proposalId, UUID voterId)
+    static Optional<Entry> entry(Connection connection, UUID proposalId, UUID voterId)
             throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(VOTER)) {
-            Columns.set(select, 1, proposalId);
-            Columns.set(select, 2, voterId);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next()
-                        ? Optional.of(
-                                new Voter(
-                                        Columns.id(row, 1),
-                                        Columns.number(row, 2),
-                                        Columns.number(row, 3),
-                                        hex(row.getBytes(4)),
-                                        Columns.number(row, 5)))
-                        : Optional.empty();
-            }
-        }
+        return Sql.of(VOTER)
+                .with(proposalId, voterId)
+                .first(
+                        connection,
+                        row -> new Entry(voter(row), row.getBoolean(6), row.getInt(7) > 0));
+    }
+
+    private static Voter voter(ResultSet row) throws SQLException {
+        return new Voter(
+                Columns.id(row, 1),
+                Columns.number(row, 2),
+                Columns.number(row, 3),
+                hex(row.getBytes(4)),
+                Columns.number(row, 5));
     }
 
     private static Electorate electorate(ResultSet row) throws SQLException {

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.UUID;
 
-/** A box with its status and the size of its electorate. */
-record ListedVote(Box box, BoxStatus status, Eligible eligible) {
+/** A box with its status, the size of its electorate, and whether the reader has voted. */
+record ListedVote(Box box, BoxStatus status, Eligible eligible, boolean voted) {
     private static final Set<SystemName> WITH_A_COUNTER_PER_OPTION =
             Set.of(SystemName.BASIC, SystemName.OPTIMISTIC, SystemName.SINGLE_CHOICE);
     private static final Set<QuorumBase> OF_WEIGHT =

@@ -31,7 +31,7 @@ public class IneligibleVotes {
     private static final String OPEN =
             """
             SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at, entry.voter_id
-            FROM box FORCE INDEX (ix_box_state_ends_at_space)
+            FROM box FORCE INDEX (ix_box_state_space_ends_at)
             LEFT JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
             LEFT JOIN ballot ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
             WHERE box.state = 'OPEN' AND box.ends_at > ? AND ballot.voter_id IS NULL
@@ -61,6 +61,11 @@ public class IneligibleVotes {
      */
     List<IneligibleVote> of(UUID userId) {
         List<JoinedSpace> spaces = users.spacesOf(userId).orElseThrow(IneligibleVotes::unavailable);
+        return of(userId, spaces, invitees.admit(userId, spaces));
+    }
+
+    /** The same for a member of {@code spaces} who has just been admitted, with that outcome. */
+    List<IneligibleVote> of(UUID userId, List<JoinedSpace> spaces, InviteeOutcome admission) {
         if (spaces.isEmpty()) {
             return List.of();
         }
@@ -73,7 +78,7 @@ public class IneligibleVotes {
                                 .add(Sql.marks(joined.size()), joined.keySet().toArray())
                                 .add(ORDER, MAX_VOTES)
                                 .list(connection, row -> vote(row, joined));
-        return invitees.admit(userId, spaces) == InviteeOutcome.INVITED
+        return admission == InviteeOutcome.INVITED
                 ? reads.read(ReplicaReads.NEWEST, query).value()
                 : reads.read(query);
     }

@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.voter;
 
 import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.paging.PageLimit;
 import io.quarkus.security.Authenticated;
@@ -9,10 +10,12 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP routes to the caller's votes in all spaces. */
@@ -21,16 +24,30 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @RunOnVirtualThread
 @Produces(MediaType.APPLICATION_JSON)
-@APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
 public class MyVotesResource {
     private final PendingVotes pending;
     private final MyVotes votes;
+    private final VoteOverviews overviews;
     private final CurrentCaller caller;
 
-    MyVotesResource(PendingVotes pending, MyVotes votes, CurrentCaller caller) {
+    MyVotesResource(
+            PendingVotes pending, MyVotes votes, VoteOverviews overviews, CurrentCaller caller) {
         this.pending = pending;
         this.votes = votes;
+        this.overviews = overviews;
         this.caller = caller;
+    }
+
+    @GET
+    @Path("/users/me/vote-overview")
+    @Operation(
+            operationId = "voteOverview",
+            summary =
+                    "My votes for a start page: those that await me, those I have voted on, and how they stand")
+    @APIResponse(responseCode = "200", description = "The votes")
+    @ResponseHeader(name = HttpHeaders.CACHE_CONTROL, value = Caching.FOR_THE_CALLER)
+    public VoteOverview overview() {
+        return overviews.of(caller.require().userId());
     }
 
     @GET
@@ -42,6 +59,7 @@ public class MyVotesResource {
                     "In all spaces. A vote appears a moment after it has opened, also if you have delegated your weight, and disappears"
                             + " when you vote. A page can have fewer votes than its limit: more follow as long as there is a nextCursor.")
     @APIResponse(responseCode = "200", description = "A page of votes")
+    @APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
     public Page<PendingVote> pending(
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
@@ -56,6 +74,7 @@ public class MyVotesResource {
             description =
                     "In all spaces, with the title of the proposal, my choice in words, and the outcome. /users/me/ballots has the receipts.")
     @APIResponse(responseCode = "200", description = "A page of votes")
+    @APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
     public Page<MyVote> votes(
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the open votes that await a person's ballot, the one that ends first at the beginning. The
- * index of open votes has their order and their spaces, so the query reads it from the beginning,
- * looks up only the votes in the person's spaces, and ends when the page is full.
+ * query sorts the open votes of the person's spaces, looks the person up in one after the other,
+ * and ends when the page is full.
  */
 @ApplicationScoped
 public class PendingVotes {
@@ -33,7 +33,7 @@ public class PendingVotes {
             """
             SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
                 entry.own_weight + entry.received_weight - entry.overridden_weight, electorate.weight_decimals, electorate.weight_unit
-            FROM box FORCE INDEX (ix_box_state_ends_at_space)
+            FROM box FORCE INDEX (ix_box_state_space_ends_at)
                 STRAIGHT_JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
                 STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
             LEFT JOIN ballot ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
@@ -68,7 +68,7 @@ public class PendingVotes {
     }
 
     /** The place of a vote in the list. */
-    private record Position(Instant endsAt, UUID spaceId, UUID proposalId) {
+    record Position(Instant endsAt, UUID spaceId, UUID proposalId) {
 
         /** The place after {@code cursor}. Votes that have ended meanwhile are skipped. */
         static Position after(@Nullable String cursor, Instant now) {
@@ -84,11 +84,21 @@ public class PendingVotes {
 
     /** A page of the list; it can have fewer votes than {@code limit} although more follow. */
     Page<PendingVote> of(UUID voterId, int limit, @Nullable String cursor) {
+        return of(
+                voterId,
+                limit,
+                cursor,
+                cursor == null ? invitees.admit(voterId) : InviteeOutcome.NOT_INVITED);
+    }
+
+    /** The same for a person who has just been admitted to votes, with that outcome. */
+    Page<PendingVote> of(
+            UUID voterId, int limit, @Nullable String cursor, InviteeOutcome admission) {
         Position after = Position.after(cursor, clock.instant());
         SqlFunction<Connection, List<PendingVote>> query =
                 connection -> open(connection, voterId, after, limit + 1);
         List<PendingVote> votes =
-                cursor == null && invitees.admit(voterId) == InviteeOutcome.INVITED
+                admission == InviteeOutcome.INVITED
                         ? reads.read(ReplicaReads.NEWEST, query).value()
                         : reads.read(query);
         Page<PendingVote> page =
@@ -116,8 +126,8 @@ public class PendingVotes {
                 .toList();
     }
 
-    private static List<PendingVote> open(
-            Connection connection, UUID voterId, Position after, int limit) throws SQLException {
+    static List<PendingVote> open(Connection connection, UUID voterId, Position after, int limit)
+            throws SQLException {
         List<UUID> spaces = VoterSpaces.of(connection, voterId);
         if (spaces.isEmpty()) {
             return List.of();

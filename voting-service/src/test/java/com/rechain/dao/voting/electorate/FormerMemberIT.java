@@ -40,6 +40,7 @@ class FormerMemberIT {
                             "GET /api/v1/proposals/{id}/ballots/export/checksum",
                             "GET /api/v1/proposals/{id}/ballots/export/vote-file",
                             "GET /api/v1/proposals/{id}/ballot",
+                            "GET /api/v1/proposals/{id}/ballot/status",
                             "DELETE /api/v1/proposals/{id}/ballot",
                             "GET /api/v1/proposals/{id}/electorate",
                             "GET /api/v1/proposals/{id}/electorate/{userId}",
@@ -51,6 +52,7 @@ class FormerMemberIT {
                             "GET /api/v1/users/me/ballots",
                             "GET /api/v1/users/me/ineligible-votes",
                             "GET /api/v1/users/me/pending-votes",
+                            "GET /api/v1/users/me/vote-overview",
                             "GET /api/v1/users/me/votes",
                             // Leaves such votes out; VoteSummaryIT tries it.
                             "GET /api/v1/vote-summaries");

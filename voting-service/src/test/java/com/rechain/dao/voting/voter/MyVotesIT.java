@@ -3,7 +3,12 @@ package com.rechain.dao.voting.voter;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
 
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -19,8 +24,11 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
 import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** What awaits a person's vote, and on what they have voted, over all spaces. */
 @QuarkusTest
@@ -34,10 +42,129 @@ class MyVotesIT {
     private static final String PENDING = "/api/v1/users/me/pending-votes";
     private static final String VOTES = "/api/v1/users/me/votes";
 
+    private static final String OVERVIEW = "/api/v1/users/me/vote-overview";
+    private static final String OTHER_VOTE =
+            "INSERT INTO box (proposal_id, space_id, choices, rules, rules_hash, starts_at, ends_at, state, published_at) VALUES (?, ?, '', '', '', ?, ?, 'OPEN', ?)";
+
     FakeUserService users;
+    @Inject Primary primary;
 
     @Inject Votes votes;
     @Inject Ledger ledger;
+
+    @Test
+    void theOverviewHasAllMyListsAndTheirSummaries() {
+        FakeSpace space = users.aSpace();
+        space.aMember(1);
+        Proposal before = votes.open(Proposal.running(space.id()));
+        VoterClient voter = VoterClient.of(space.aMember(5));
+        Proposal cast = votes.open(Proposal.running(space.id()));
+        Proposal waiting = votes.open(Proposal.running(space.id()));
+        voter.cast(cast, 1).then().statusCode(201);
+        awaitPending(voter, waiting);
+
+        JsonPath overview = voter.with().get(OVERVIEW).jsonPath();
+
+        assertThat(overview.getList("pending.items.proposalId")).isEqualTo(ids(waiting));
+        assertThat(overview.getList("voted.proposalId")).isEqualTo(ids(cast));
+        assertThat(overview.getList("ineligible.proposalId")).isEqualTo(ids(before));
+        assertThat(overview.getList("summaries.proposalId")).isEqualTo(ids(waiting, cast));
+        assertThat(overview.getList("summaries.voted")).isEqualTo(List.of(false, true));
+        given().get(OVERVIEW).then().statusCode(401);
+    }
+
+    @Test
+    void theOverviewGoesOnWithoutUserService() {
+        FakeSpace space = users.aSpace();
+        VoterClient voter = VoterClient.of(space.aMember(5));
+        Proposal waiting = votes.open(Proposal.running(space.id()));
+        awaitPending(voter, waiting);
+
+        users.goAway();
+        try {
+            voter.with()
+                    .get(OVERVIEW)
+                    .then()
+                    .statusCode(200)
+                    .body("pending.items.proposalId", equalTo(ids(waiting)))
+                    .body("ineligible", nullValue());
+        } finally {
+            users.comeBack();
+        }
+    }
+
+    @Test
+    void theStatusOfMyBallotIsNoErrorBeforeIVoteOrIfICannot() {
+        FakeSpace space = users.aSpace();
+        VoterClient voter = VoterClient.of(space.aMember(5));
+        VoterClient stranger = VoterClient.of(users.aSpace().aMember(1));
+        Proposal proposal = votes.open(Proposal.running(space.id()));
+
+        stranger.get("/ballot/status", proposal)
+                .then()
+                .statusCode(200)
+                .body("voter", nullValue())
+                .body("ballot", nullValue());
+        voter.get("/ballot/status", proposal)
+                .then()
+                .statusCode(200)
+                .body("voter.weight", equalTo("5"))
+                .body("ballot", nullValue());
+        voter.cast(proposal, 2).then().statusCode(201);
+
+        voter.get("/ballot/status", proposal)
+                .then()
+                .header("Cache-Control", Caching.NO_STORE)
+                .body("ballot.choice", equalTo(2));
+    }
+
+    @Test
+    @DisabledIfSystemProperty(
+            named = "dao.backing",
+            matches = "vitess",
+            disabledReason = "it does not count the rows of a session")
+    void theOpenVotesOfOtherSpacesAreNotRead() {
+        FakeSpace space = users.aSpace();
+        VoterClient voter = VoterClient.of(space.aMember(1));
+        Proposal mine = votes.open(Proposal.running(space.id()));
+        awaitPending(voter, mine);
+
+        long read =
+                primary.call(connection -> {
+                    connection.setAutoCommit(false);
+                    try {
+                        for (int i = 0; i < 300; i++) {
+                            Sql.of(OTHER_VOTE)
+                                    .with(
+                                            Ids.next(),
+                                            Ids.next(),
+                                            mine.startsAt(),
+                                            mine.endsAt().minusSeconds(1),
+                                            mine.startsAt())
+                                    .update(connection);
+                        }
+                        long before = rowsRead(connection);
+                        assertThat(
+                                        PendingVotes.open(
+                                                connection,
+                                                voter.userId(),
+                                                PendingVotes.Position.after(null, mine.startsAt()),
+                                                21))
+                                .hasSize(1);
+                        return rowsRead(connection) - before;
+                    } finally {
+                        connection.rollback();
+                    }
+                });
+
+        assertThat(read).isLessThan(20);
+    }
+
+    private static long rowsRead(Connection connection) throws SQLException {
+        return Sql.of("SHOW SESSION STATUS LIKE 'Handler_read_next'")
+                .first(connection, row -> row.getLong(2))
+                .orElseThrow();
+    }
 
     @Test
     void theVoteThatEndsFirstIsAtTheTopUntilIVote() {

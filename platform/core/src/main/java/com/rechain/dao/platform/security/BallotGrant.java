@@ -30,6 +30,7 @@ public record BallotGrant(UUID proposalId) {
                     "GET /electorate/{voter}",
                     "GET /electorate/{voter}/received",
                     "GET /ballot",
+                    "GET /ballot/status",
                     "PUT /ballot",
                     "POST /ballot/preview");
 
