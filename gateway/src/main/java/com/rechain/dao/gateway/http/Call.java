@@ -39,7 +39,8 @@ public final class Call {
     private @Nullable TraceContext trace;
     private final boolean multiplexed;
     private boolean hasBody;
-    private final long startedAt = System.nanoTime();
+    private long startedAt = System.nanoTime();
+    private @Nullable Runnable whenOver;
     private boolean secure;
     private boolean closesConnection;
 
@@ -102,6 +103,25 @@ public final class Call {
     /** When it was received, by {@link System#nanoTime}. */
     public long startedAt() {
         return startedAt;
+    }
+
+    /**
+     * Lets its time begin now: the wait for other requests of its caller is no fault of a service.
+     */
+    public void startAgain() {
+        startedAt = System.nanoTime();
+    }
+
+    /** Sets what {@link #over} runs. */
+    public void whenOver(Runnable action) {
+        whenOver = action;
+    }
+
+    /** Notes that it has ended, with a response or without. Call it once. */
+    public void over() {
+        if (whenOver != null) {
+            whenOver.run();
+        }
     }
 
     /** Whether a body follows the headers. */
@@ -202,7 +222,7 @@ public final class Call {
     }
 
     /** Whether the body has a known length and is small enough to be kept for another attempt. */
-    private boolean canBeBuffered() {
+    boolean canBeBuffered() {
         String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
         return length != null
                 && length.length() <= MAX_BUFFERED_DIGITS

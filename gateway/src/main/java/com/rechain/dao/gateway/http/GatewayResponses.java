@@ -40,6 +40,26 @@ public final class GatewayResponses {
         send(call, problem.status(), problem.inTrace(call.trace().traceId()).toJson());
     }
 
+    /** The same after a small body has been read, so that the connection can be used again. */
+    public static void problemAfterBody(Call call, Problem problem) {
+        HttpServerRequest request = call.request();
+        if (!call.hasBody()
+                || !call.canBeBuffered()
+                || request.headers().contains(HttpHeaders.EXPECT)) {
+            problem(call, problem);
+            return;
+        }
+        long timer = call.vertx().setTimer(LINGER_MILLIS, _ -> problem(call, problem));
+        request.exceptionHandler(_ -> {});
+        request.handler(_ -> {});
+        request.endHandler(_ -> {
+            call.vertx().cancelTimer(timer);
+            call.bodyWasRead();
+            problem(call, problem);
+        });
+        request.resume();
+    }
+
     /** Sends {@code body}; its content headers must be set already. */
     public static void send(Call call, int status, byte[] body) {
         HttpServerResponse response = call.response();

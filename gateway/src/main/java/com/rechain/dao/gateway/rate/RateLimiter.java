@@ -8,12 +8,15 @@ import com.rechain.dao.gateway.http.RequestHeaders;
 import com.rechain.dao.gateway.rate.Buckets.Key;
 import com.rechain.dao.gateway.rate.Buckets.Refusal;
 import com.rechain.dao.gateway.route.Route;
+import com.rechain.dao.gateway.route.Traffic;
 import com.rechain.dao.platform.security.VerifiedToken;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.UUID;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,7 @@ public final class RateLimiter {
     private static final Logger LOG = Logger.getLogger(RateLimiter.class);
 
     private final Buckets buckets;
+    private final Turns turns;
     private final RequestHeaders headers;
     private final MeterRegistry registry;
     private final StoredBallots ballots = new StoredBallots();
@@ -29,8 +33,13 @@ public final class RateLimiter {
     /**
      * @param headers tells the address of a caller
      */
-    public RateLimiter(Buckets buckets, RequestHeaders headers, MeterRegistry registry) {
+    public RateLimiter(
+            Buckets buckets,
+            RateLimitsConfig config,
+            RequestHeaders headers,
+            MeterRegistry registry) {
         this.buckets = buckets;
+        this.turns = new Turns(config.factor());
         this.headers = headers;
         this.registry = registry;
         // A rate needs a first value of 0.
@@ -42,24 +51,82 @@ public final class RateLimiter {
     }
 
     /**
-     * Returns whether {@code call} may go on. If not, it has been answered with 429.
+     * Runs {@code forward} when it is the turn of {@code call}, or answers with 429.
      *
      * @param token null if the caller is not signed in
      */
-    public boolean admit(Call call, Route route, @Nullable VerifiedToken token) {
+    public void admit(Call call, Route route, @Nullable VerifiedToken token, Runnable forward) {
         HttpServerRequest request = call.request();
         RequestKind kind = RequestKind.of(request.method(), request.uri(), route, token != null);
         if (kind == null
                 || (kind == RequestKind.BALLOT_CHANGES
                         && token != null
                         && ballots.mayBeFirst(call, token.userId()))) {
-            return true;
+            forward.run();
+            return;
+        }
+        UUID account =
+                token != null && kind.takesTurns() && route.traffic() == Traffic.PLAIN
+                        ? token.userId()
+                        : null;
+        if (account != null && turns.isFull(account)) {
+            refuseToWait(call, kind);
+            return;
         }
         Refusal refusal = buckets.take(keys(kind, token, Networks.of(headers.caller(call))));
         if (refusal != null) {
             refuse(call, refusal);
+        } else if (account == null) {
+            forward.run();
+        } else {
+            inTurn(call, account, forward);
         }
-        return refusal == null;
+    }
+
+    private void inTurn(Call call, UUID account, Runnable forward) {
+        Context loop = call.vertx().getOrCreateContext();
+        Runnable later =
+                () ->
+                        loop.runOnContext(_ -> {
+                            call.startAgain();
+                            go(call, account, forward);
+                        });
+        if (turns.enter(account, later)) {
+            go(call, account, forward);
+        }
+    }
+
+    private void go(Call call, UUID account, Runnable forward) {
+        if (call.callerDisconnected()) {
+            turns.leave(account);
+            return;
+        }
+        call.whenOver(() -> {
+            long millis = turns.pause(account, System.nanoTime() - call.startedAt()) / 1_000_000;
+            if (millis == 0) {
+                turns.leave(account);
+            } else {
+                call.vertx().setTimer(millis, _ -> turns.leave(account));
+            }
+        });
+        forward.run();
+    }
+
+    private void refuseToWait(Call call, RequestKind kind) {
+        refusals(kind, Scope.ACCOUNT).increment();
+        call.response()
+                .putHeader(
+                        "RateLimit-Policy",
+                        "\"waiting-per-account\";q="
+                                + turns.mostWaiting()
+                                + ";qu=\"concurrent-requests\"")
+                .putHeader("RateLimit", "\"waiting-per-account\";r=0;t=1");
+        GatewayResponses.problemAfterBody(
+                call,
+                GatewayProblem.TOO_MANY_REQUESTS
+                        .with(
+                                "Too many of your requests are waiting already. Nothing was changed. Send fewer at a time.")
+                        .retryAfter(Duration.ofSeconds(1)));
     }
 
     private static Key[] keys(RequestKind kind, @Nullable VerifiedToken token, String network) {
@@ -101,7 +168,7 @@ public final class RateLimiter {
                         refusal.quota(),
                         window,
                         wait);
-        GatewayResponses.problem(
+        GatewayResponses.problemAfterBody(
                 call,
                 GatewayProblem.TOO_MANY_REQUESTS.with(detail).retryAfter(Duration.ofSeconds(wait)));
     }

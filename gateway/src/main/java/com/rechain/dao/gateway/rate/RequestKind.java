@@ -73,6 +73,14 @@ enum RequestKind {
         return READ_BY_POST.matcher(path).matches() ? READS : WRITES;
     }
 
+    /**
+     * Whether it waits for other requests of its account. Files take too long, and ballots must not
+     * wait.
+     */
+    boolean takesTurns() {
+        return this != FILES && this != BALLOT_CHANGES;
+    }
+
     /** The name in responses and metrics. */
     String label() {
         return label;

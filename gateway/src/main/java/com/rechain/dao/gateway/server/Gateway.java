@@ -98,7 +98,7 @@ public final class Gateway {
         this.ended = new EndedSessions(new UserServiceSessions(upstreams, config.auth()));
         this.tokens = new TokenCheck(keys, ended::contains, config.auth(), Clock.systemUTC());
         this.buckets = new Buckets(config.rateLimits(), Ticker.systemTicker(), this::shareCount);
-        this.limiter = new RateLimiter(buckets, headers, registry);
+        this.limiter = new RateLimiter(buckets, config.rateLimits(), headers, registry);
         this.metrics = new GatewayMetrics(registry, upstreams);
         this.tracing = tracing;
         this.cache = new MicroCache(config.cache(), routes.routes(), registry);

@@ -99,9 +99,7 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
     }
 
     private void respond(Call call, Route route, @Nullable VerifiedToken token) {
-        if (limiter.admit(call, route, token)) {
-            cache.respond(call, route, forwarder);
-        }
+        limiter.admit(call, route, token, () -> cache.respond(call, route, forwarder));
     }
 
     private void handlePage(Call call) {
@@ -144,6 +142,7 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
                 return;
             }
             done = true;
+            call.over();
             if (!stream) {
                 draining.finished();
             }

@@ -9,6 +9,7 @@ import com.rechain.dao.gateway.support.GatewayUnderTest;
 import com.rechain.dao.gateway.support.RedisServers;
 import com.rechain.dao.gateway.support.ScriptedService;
 import com.rechain.dao.platform.security.AccessTokenVerifier;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.redis.client.Redis;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -17,7 +18,12 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.embedded.RedisServer;
@@ -37,6 +43,56 @@ class RateLimiterIT {
         for (AutoCloseable one : started.reversed()) {
             one.close();
         }
+    }
+
+    @Test
+    void furtherRequestsOfAnAccountWaitButNotItsBallotOrThoseOfOthers() throws Exception {
+        GatewayUnderTest gateway = start(builder.set("deadline.answer", "PT2M"));
+        Queue<HttpServerRequest> held = new ConcurrentLinkedQueue<>();
+        service.respondWith(request -> {
+            if (request.path().endsWith("/join")) {
+                held.add(request);
+            } else {
+                request.response().setStatusCode(201).end();
+            }
+        });
+        String token = person(ada);
+        int most = Turns.AT_A_TIME + Turns.MOST_WAITING;
+        List<Integer> statuses = new CopyOnWriteArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i <= most; i++) {
+                var _ =
+                        threads.submit(() ->
+                                statuses.add(
+                                        send(gateway, "POST", SPACES + "/a/join", token, HALL)
+                                                .statusCode()));
+            }
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> statuses.contains(429) && held.size() >= Turns.AT_A_TIME);
+
+            assertThat(vote(gateway, "a")).isEqualTo(201);
+            assertThat(found(gateway, 1, TRUSTED.good(), HALL)).containsExactly(201);
+            assertThat(held).hasSize(Turns.AT_A_TIME);
+
+            service.respondWith(request -> request.response().setStatusCode(201).end());
+            held.forEach(request -> request.response().setStatusCode(201).end());
+        }
+        assertThat(statuses).filteredOn(status -> status == 201).hasSize(most);
+    }
+
+    @Test
+    void aRefusalLeavesTheConnectionOpenAfterASmallBody() throws Exception {
+        GatewayUnderTest gateway = start(builder);
+        found(gateway, 2, person(ada), null);
+
+        HttpResponse<String> refused =
+                gateway.send(
+                        gateway.request(SPACES)
+                                .header("Authorization", "Bearer " + person(ada))
+                                .POST(BodyPublishers.ofString("{}")));
+
+        assertThat(refused.statusCode()).isEqualTo(429);
+        assertThat(refused.headers().firstValue("Connection")).isEmpty();
     }
 
     @Test

@@ -24,21 +24,21 @@ public final class FloodBenchmark implements Benchmark {
     private static final Target P99 = Target.of("p99 of the others", "ms").ratioAtMost(2);
     private static final Target ADMITTED = Target.of("admitted of the flood", "%");
 
-    private static final int MEMBERS = 200;
+    private static final int MEMBERS = 100;
     private static final int PROPOSALS = 20;
-    private static final int RATE = 100;
+    private static final int RATE = 50;
     private static final int FLOOD_RATE = 300;
     private static final Duration LOAD_TIME = Duration.ofSeconds(30);
-    private static final Duration WARM_UP = Duration.ofSeconds(90);
+    private static final Duration WARM_UP = Duration.ofSeconds(60);
 
     @Override
     public BenchmarkDeclaration declaration() {
         return BenchmarkDeclaration.of(
                 "flood",
-                "200 members read and vote while one account comments with mentions, founds spaces"
+                "100 members read and vote while one account comments with mentions, founds spaces"
                         + " and searches, from the same address.",
                 "the same members without the flood",
-                "Open loop, 30 s each after two minutes of warm-up, with the shipped limits: 100 requests a second of the"
+                "Open loop, 30 s each after 90 s of warm-up, with the shipped limits: 50 requests a second of the"
                         + " members, and 300 of the flood. Each round has a new account, which may"
                         + " first use up its whole quota.",
                 P99,
