@@ -24,9 +24,10 @@ const path = Object.keys(pages).find((one) =>
 );
 
 // Prefetch the proposal or space for guests; `api/client.ts` uses the response. Members need a token first.
-const apiPath = { "/p/:id": "/api/v1/proposals/", "/s/:slug": "/api/v1/spaces/" }[path ?? ""];
+const key = location.pathname.split("/")[2];
+const apiPath = { "/p/:id": `proposals/${key}`, "/s/:slug": `spaces/${key}/overview` }[path ?? ""];
 if (apiPath !== undefined && localStorage.getItem("account") === null) {
-  const address = apiPath + location.pathname.split("/")[2];
+  const address = `/api/v1/${apiPath}`;
   globalThis.earlyFetch = { address, response: fetch(address, { headers: { Accept: "application/json" } }) };
   // The app reports it.
   globalThis.earlyFetch.response.catch(() => {});

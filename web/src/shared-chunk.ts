@@ -11,7 +11,6 @@ import "./api/batch";
 import "./api/client";
 import "./api/http/freshness";
 import "./api/lookups";
-import "./api/membership";
 import "./api/notifications";
 import "./api/problem";
 import "./api/queries";

@@ -15,6 +15,9 @@ export interface ApiResponse<T> {
 /** When the last response was cached, if it came from the service worker's offline cache; else null. */
 export const storedAt = new Store<Date | null>(null);
 
+/** Counts the changes to spaces that this page has sent. */
+export let spaceChanges = 0;
+
 interface Request extends RequestOptions {
   path?: Record<string, string | number>;
   query?: Record<string, unknown>;
@@ -71,6 +74,9 @@ async function send(method: Method, template: string, request: Request): Promise
     });
     const result = response instanceof Response && response.ok ? await readResponse(method, response, request) : null;
     track({ type: "call", path: template, outcome: outcomeOf(response), millis: performance.now() - begin });
+    if (method !== "get" && template.startsWith("/api/v1/spaces/")) {
+      spaceChanges++;
+    }
     if (result !== null) {
       return result;
     }

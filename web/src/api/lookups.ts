@@ -9,7 +9,11 @@ const spaces = new Map<string, Promise<Schemas["Space"] | null>>();
 const people = new Map<string, Promise<Schemas["PublicAccount"] | null>>();
 /** Spaces as operators see them, including private ones. */
 const platformSpaces = new Map<string, Promise<Schemas["PlatformSpace"] | null>>();
+const spaceNames = new Map<string, Promise<string | null>>();
+let ownSpaces: Promise<Schemas["OwnSpace"][]> | null = null;
 account.watch(() => {
+  ownSpaces = null;
+  spaceNames.clear();
   spaces.clear();
   platformSpaces.clear();
   people.clear();
@@ -17,9 +21,24 @@ account.watch(() => {
 
 /** The space with this id; null until it is known. */
 export function useSpace(id: string): Schemas["Space"] | null {
-  return useCachedLookup(id, spaces, () =>
-    api.get("/api/v1/spaces/{idOrSlug}", { path: { idOrSlug: id } }).then(({ data }) => data),
-  );
+  return useCachedLookup(id, spaces, loadSpace);
+}
+
+/** The name of a space, for cards. One request has those of all the user's own spaces. */
+export function useSpaceName(id: string): string | null {
+  return useCachedLookup(id, spaceNames, async () => {
+    ownSpaces ??=
+      account.value &&
+      api.get("/api/v1/users/me/spaces").then(
+        ({ data }) => data.items,
+        () => [],
+      );
+    return ((await ownSpaces)?.find(({ space }) => space.id === id)?.space ?? (await loadSpace(id))).name;
+  });
+}
+
+async function loadSpace(idOrSlug: string): Promise<Schemas["Space"]> {
+  return (await api.get("/api/v1/spaces/{idOrSlug}", { path: { idOrSlug } })).data;
 }
 
 /** A space as operators see it, even a private one. A null id sends no request. */

@@ -48,6 +48,11 @@ export async function prefetch<P extends PathOf<"get"> & keyof Paths>(
   return (cachedState<ResponseBody<"get", P>>(name).answer ?? (await settled))?.data ?? null;
 }
 
+/** Removes a response that is outdated, so that no page shows it while it loads the new one. */
+export function forget<P extends PathOf<"get"> & keyof Paths>(path: P, ...input: Get<P>): void {
+  cache.delete(cacheKey(path, input));
+}
+
 /** The key includes the user, because users see more than guests. */
 function cacheKey(path: string, input: unknown): string {
   return (account.value?.id ?? "") + (linkAccess.value?.voterId ?? "") + path + JSON.stringify(input);
@@ -122,7 +127,15 @@ export function useList<P extends PathOf<"get"> & keyof Paths>(
   path: P | null,
   ...input: Get<P>
 ): LoadedList<ItemOf<P>> {
-  const first = useGet(path, ...input) as unknown as Loaded<OnePage<ItemOf<P>>>;
+  return usePages(useGet(path, ...input) as unknown as Loaded<OnePage<ItemOf<P>>>, path, ...input);
+}
+
+/** The same for a list whose first page is loaded elsewhere. */
+export function usePages<P extends PathOf<"get"> & keyof Paths>(
+  first: Loaded<OnePage<ItemOf<P>>>,
+  path: P | null,
+  ...input: Get<P>
+): LoadedList<ItemOf<P>> {
   const [rest, setRest] = useState<{ of: unknown; items: ItemOf<P>[]; next: string | null }>();
   const [isLoadingMore, setLoadingMore] = useState(false);
   const [problem, setProblem] = useState<Problem | null>(null);

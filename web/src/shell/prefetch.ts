@@ -19,7 +19,7 @@ export async function prefetchProposal({ id = "" }: PageProps["params"]): Promis
 }
 
 export async function prefetchSpace({ slug = "" }: PageProps["params"]): Promise<void> {
-  const space = await prefetch("/api/v1/spaces/{idOrSlug}", { path: { idOrSlug: slug } });
+  const space = (await prefetch("/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: slug } }))?.space;
   if (space && space.visibility !== "PRIVATE") {
     preloadPicture(space.cover, COVER_SIZES);
   }

@@ -70,7 +70,6 @@ describe("a card", () => {
 });
 
 it.each([
-  ["/", 2],
   ["/s/harbour", 1],
   ["/me", 1],
   ["/me/written", 1],

@@ -3,7 +3,6 @@ import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { invitation, memberOf } from "../mock/community.mjs";
 import { idOf } from "../mock/data.mjs";
-import { ApiError } from "../mock/server.mjs";
 import { expectAccessible, journey } from "./harness";
 
 const { open, mock } = journey();
@@ -16,11 +15,6 @@ const RULE = "People who were invited personally before the vote opens count as 
 
 const member = (handle: string) => memberOf(mock().data, HARBOUR, idOf(handle));
 const publishedRules = () => Reflect.get(mock().data.proposals.at(-1) ?? {}, "rules");
-const refusal = (status: number, code: string) => ({
-  status,
-  contentType: "application/problem+json",
-  body: JSON.stringify(new ApiError(status, code).answer),
-});
 
 /** Ada is alone in her space, has invited some people, and is at the last step of writing. */
 async function toLastStep(invited: number): Promise<Page> {
@@ -94,7 +88,10 @@ describe("a member without a vote", () => {
       as: "mei",
       ...PHONE,
       before: (one) =>
-        one.route("**/pending-votes*", (route) => route.fulfill({ json: { items: [], nextCursor: null } })),
+        one.route("**/vote-overview", async (route) => {
+          const overview = await (await route.fetch()).json();
+          await route.fulfill({ json: { ...overview, pending: { items: [], nextCursor: null } } });
+        }),
     });
 
     await page.getByText("No vote is waiting for you").waitFor();
@@ -112,7 +109,7 @@ describe("a member without a vote", () => {
     const running = data.proposals.find(({ spaceId, state }) => spaceId === HARBOUR && state === "ACTIVE");
     const page = await open(`/p/${running?.id}#vote`, {
       as: "mei",
-      before: (one) => one.route("**/electorate/*", (route) => route.fulfill(refusal(404, "not-found"))),
+      before: (one) => one.route("**/ballot/status", (route) => route.fulfill({ json: { voter: null, ballot: null } })),
     });
 
     await page.getByText(reason).waitFor();

@@ -62,7 +62,10 @@ describe("the start page", () => {
     const page = await open("/", {
       as: "ada",
       before: (one) =>
-        one.route("**/pending-votes*", (route) => route.fulfill({ json: { items: [], nextCursor: null } })),
+        one.route("**/vote-overview", async (route) => {
+          const overview = await (await route.fetch()).json();
+          await route.fulfill({ json: { ...overview, pending: { items: [], nextCursor: null } } });
+        }),
     });
 
     await page.getByText("You have voted on everything").waitFor();

@@ -32,7 +32,7 @@ it("votes with the routes of a link alone, and keeps the unsent ballots of two p
     await page.route("**/api/**", (route) => {
       const voter = new URL(page.url()).search.slice(1);
       const { pathname } = new URL(route.request().url());
-      const allowed = `^/api/v1/(users|proposals/${QUAY}(/(tally|stream|ballot|ballot/preview|electorate/${voter}))?)$`;
+      const allowed = `^/api/v1/(users|proposals/${QUAY}(/(tally|stream|ballot|ballot/preview|ballot/status|electorate/${voter}))?)$`;
       forbidden.push(...(new RegExp(allowed).test(pathname) ? [] : [pathname]));
       return route.continue({ headers: { ...route.request().headers(), authorization: `Bearer ${voter}` } });
     });

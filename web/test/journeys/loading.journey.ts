@@ -20,7 +20,7 @@ async function openWithout(path: string, held: RegExp, awaited: RegExp) {
 
 it.each([
   ["a proposal", survey, /\/api\/v1\/proposals\/[\w-]+$/],
-  ["a space", () => "/s/harbour", /\/api\/v1\/spaces\/harbour$/],
+  ["a space", () => "/s/harbour", /\/api\/v1\/spaces\/harbour\/overview$/],
 ])("asks for %s before the app is there, and only once", async (_, path, address) => {
   const { page, asked } = await openWithout(path(), /\/assets\/main-\w+\.js$/, address);
   await page.getByRole("heading", { level: 1, name: /^(Fund two seasons|Harbour Collective)/ }).waitFor();

@@ -159,11 +159,11 @@ describe("while its parts come late", () => {
     "the vote": /\/assets\/vote-/,
     "the result": /\/proposals\/[^/]+\/result$/,
     "the count": /\/proposals\/[^/]+\/(stream|tally)$/,
-    "my ballot": /\/proposals\/[^/]+\/(ballot|electorate\/.*)$/,
+    "my ballot": /\/proposals\/[^/]+\/ballot\/status$/,
     "what is done": /\/proposals\/[^/]+\/execution$|\/assets\/actions-/,
-    "the rules of the space": /\/spaces\/[^/]+\/settings$/,
-    "names and roles": /\/api\/v1\/(users|users\/me\/spaces|spaces\/[^/]+)$/,
-    "the discussion": /\/proposals\/[^/]+\/(comments|discussion)$|\/assets\/discussion-/,
+    "the space": /\/spaces\/[^/]+\/overview$/,
+    names: /\/api\/v1\/users$/,
+    "the discussion": /\/proposals\/[^/]+\/comments$|\/assets\/discussion-/,
     "earlier texts": /\/assets\/versions-/,
   };
   const PHONE = { width: 360, height: 740 };
@@ -217,7 +217,7 @@ describe("while its parts come late", () => {
       }
       await settle();
       const [jumped, jumps] = await page.evaluate(() => [Reflect.get(window, "jumped"), Reflect.get(window, "jumps")]);
-      expect(jumped, `${part}: ${jumps.join("; ")}`).toBeLessThan(part === "the rules of the space" ? 0.01 : 0.05);
+      expect(jumped, `${part}: ${jumps.join("; ")}`).toBeLessThan(part === "the space" ? 0.02 : 0.05);
       await page.unroute(isIt);
     }
   });

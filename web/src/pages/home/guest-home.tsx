@@ -1,4 +1,4 @@
-import { useSpace } from "../../api/lookups";
+import { useSpaceName } from "../../api/lookups";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { EmptyState } from "../../components/list/empty-state";
@@ -59,7 +59,7 @@ function PublicVotes({ votes }: { votes: readonly Schemas["ProposalSummary"][] }
 }
 
 function PublicVote({ vote }: { vote: Schemas["ProposalSummary"] }) {
-  const space = useSpace(vote.spaceId)?.name ?? null;
+  const space = useSpaceName(vote.spaceId);
   return <VoteCard id={vote.id} title={vote.title} space={space} state={vote.state} endsAt={vote.endsAt} />;
 }
 

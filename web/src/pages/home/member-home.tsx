@@ -1,9 +1,8 @@
-import { useSpace } from "../../api/lookups";
-import { useGet, useList } from "../../api/queries";
+import { useSpaceName } from "../../api/lookups";
+import { useGet, usePages } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
-import { Await } from "../../components/loading/await";
 import { lazy } from "../../components/loading/lazy";
 import { Skeleton } from "../../components/loading/skeleton";
 import { Page, Section } from "../../components/page/page";
@@ -16,44 +15,39 @@ const IneligibleVotes = lazy(() => import("./ineligible-votes"), ["eligibility"]
 
 /** The start page for members: votes that wait for them, open votes they have cast, and recent results. */
 export function MemberHome() {
-  const pending = useList("/api/v1/users/me/pending-votes");
-  const voted = useGet("/api/v1/users/me/votes", { query: { limit: 20 } });
-  const ineligible = useGet("/api/v1/users/me/ineligible-votes");
-  const ineligibleVotes = ineligible.data?.items;
-  const nothing =
-    (ineligibleVotes ?? ineligible.problem) ? (
-      <NothingPending isAllDone={ineligibleVotes?.length === 0} />
-    ) : (
-      <Skeleton lines={3} />
-    );
+  const overview = useGet("/api/v1/users/me/vote-overview");
+  const { data } = overview;
+  const pending = usePages({ ...overview, data: data?.pending ?? null }, "/api/v1/users/me/pending-votes");
+  const ineligibleVotes = data?.ineligible;
+  const nothing = <NothingPending isAllDone={ineligibleVotes?.length === 0} />;
+  const summaryOf = (id: string) => data?.summaries.find(({ proposalId }) => proposalId === id) ?? null;
   return (
     <Page title={text("title")} lead={text("lead")}>
       <div class="columns">
         <div>
           <Section title={text("pending")}>
             <PagedList of={pending} keyOf={(vote) => vote.proposalId} lines={3} empty={nothing}>
-              {(vote) => <PendingVoteCard vote={vote} />}
+              {(vote) => <PendingVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />}
             </PagedList>
           </Section>
           {ineligibleVotes?.[0] && <IneligibleVotes votes={ineligibleVotes} />}
         </div>
         <div>
-          <Await of={voted} fallback={<VotedSkeleton />}>
-            {({ items }) => <VotedSections votes={items} />}
-          </Await>
+          {data ? <VotedSections votes={data.voted} summaryOf={summaryOf} /> : !overview.problem && <VotedSkeleton />}
         </div>
       </div>
     </Page>
   );
 }
 
-function PendingVoteCard({ vote }: { vote: Schemas["PendingVote"] }) {
+function PendingVoteCard({ vote, summary }: { vote: Schemas["PendingVote"]; summary: Schemas["VoteSummary"] | null }) {
   return (
     <VoteCard
       id={vote.proposalId}
       title={vote.title}
-      space={useSpace(vote.spaceId)?.name ?? null}
+      space={useSpaceName(vote.spaceId)}
       state="ACTIVE"
+      summary={summary}
       endsAt={vote.endsAt}
     >
       <span>{text("weight", { weight: formatWeight(vote.weight, vote) })}</span>
@@ -85,29 +79,44 @@ function NothingPending({ isAllDone }: { isAllDone: boolean }) {
   );
 }
 
-function VotedSections({ votes }: { votes: readonly Schemas["MyVote"][] }) {
+interface VotesProps {
+  votes: readonly Schemas["MyVote"][];
+  summaryOf(id: string): Schemas["VoteSummary"] | null;
+}
+
+function VotedSections({ votes, summaryOf }: VotesProps) {
   const open = votes.filter(({ state }) => state === "ACTIVE").sort((a, b) => a.endsAt.localeCompare(b.endsAt));
   const decided = votes.filter(({ state }) => state !== "ACTIVE").slice(0, 5);
   return (
     <>
       {open.length > 0 && (
         <Section title={text("open")}>
-          <VoteList of={open} />
+          <VoteList votes={open} summaryOf={summaryOf} />
         </Section>
       )}
       <Section title={text("decided")}>
-        {decided.length > 0 ? <VoteList of={decided} /> : <p class="quiet">{text("nothing-decided")}</p>}
+        {decided.length > 0 ? (
+          <VoteList votes={decided} summaryOf={summaryOf} />
+        ) : (
+          <p class="quiet">{text("nothing-decided")}</p>
+        )}
       </Section>
     </>
   );
 }
 
-function VoteList({ of }: { of: readonly Schemas["MyVote"][] }) {
+function VoteList({ votes, summaryOf }: VotesProps) {
   return (
     <ul class="cards">
-      {of.map((vote) => (
+      {votes.map((vote) => (
         <li key={vote.proposalId}>
-          <VoteCard id={vote.proposalId} title={vote.title} state={vote.state} endsAt={vote.endsAt} />
+          <VoteCard
+            id={vote.proposalId}
+            title={vote.title}
+            state={vote.state}
+            endsAt={vote.endsAt}
+            summary={summaryOf(vote.proposalId)}
+          />
         </li>
       ))}
     </ul>

@@ -1,8 +1,8 @@
-// Loads what the sections of a proposal's page share: the user's role and rights, and the space's time zone.
+// Derives what the sections of a proposal's page share: the user's role and rights, and the space's time zone.
 import { account } from "../../api/account/session";
-import { useMembership } from "../../api/membership";
-import { useGet } from "../../api/queries";
+import { memberOf } from "../../api/space-overview";
 import type { Schemas } from "../../api/types";
+import type { Loaded } from "../../components/loading/await";
 import { canModerate, type Role } from "../../rules/roles";
 import { useStore } from "../../store";
 import type { Viewer } from "./stop-actions";
@@ -19,17 +19,22 @@ export interface ProposalContext extends Viewer {
 
 const NO_ROLES: readonly Role[] = [];
 
-export function useProposalContext({ spaceId, authorId }: Schemas["Proposal"]): ProposalContext {
+export function useProposalContext(
+  { authorId }: Schemas["Proposal"],
+  { data, problem }: Loaded<Schemas["SpaceOverview"]>,
+): ProposalContext {
   const id = useStore(account)?.id ?? null;
-  const { member, isKnown } = useMembership(spaceId);
-  const { data, problem } = useGet("/api/v1/spaces/{idOrSlug}/settings", { path: { idOrSlug: spaceId } });
+  // If the request fails, the page is shown as to a non-member.
+  const isKnown = id === null || (data ?? problem) !== null;
+  const member = data && memberOf(data);
+  const settings = data?.settings.settings;
   return {
     id,
     role: member?.role,
     member: isKnown ? member : undefined,
     isAuthor: id === authorId,
     canModerate: canModerate(member?.role),
-    vetoRoles: data?.settings.timelock.vetoRoles ?? NO_ROLES,
-    zone: data ? (data.settings.voting?.timeZone ?? null) : problem ? null : undefined,
+    vetoRoles: settings?.timelock.vetoRoles ?? NO_ROLES,
+    zone: settings ? (settings.voting?.timeZone ?? null) : problem ? null : undefined,
   };
 }

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { account } from "../../api/account/session";
-import { useSpace } from "../../api/lookups";
 import type { Problem } from "../../api/problem";
 import { useGet } from "../../api/queries";
+import { useRecentSpaceOverview } from "../../api/space-overview";
 import type { Schemas } from "../../api/types";
-import { Await } from "../../components/loading/await";
+import { Await, type Loaded } from "../../components/loading/await";
 import { lazy } from "../../components/loading/lazy";
 import { Page } from "../../components/page/page";
 import Markdown from "../../components/text/markdown";
@@ -34,16 +34,20 @@ const Discussion = lazy(() => import("./discussion/discussion"), ["discussion"],
 export default function ProposalPage({ params: { id = "" } }: PageProps) {
   const loaded = useGet("/api/v1/proposals/{id}", { path: { id } });
   const proposal = loaded.data;
+  const overview = useRecentSpaceOverview(proposal?.spaceId ?? null);
   useReloadOnStateChange(proposal, loaded.reload);
   const mustSignIn =
     isLinkToVote() && account.value === null && (loaded.problem as Problem | null)?.code === "not-found";
   return (
-    <Page title={proposal?.title ?? text("title")} above={proposal ? <SpaceAndNumber proposal={proposal} /> : "\u00a0"}>
+    <Page
+      title={proposal?.title ?? text("title")}
+      above={proposal ? <SpaceAndNumber space={overview.data?.space} number={proposal.number} /> : "\u00a0"}
+    >
       {mustSignIn ? (
         <SignInToVote />
       ) : (
         <Await of={loaded} fallback={<ReservedSpace />}>
-          {(data) => <ProposalContent proposal={data} reload={loaded.reload} />}
+          {(data) => <ProposalContent proposal={data} overview={overview} reload={loaded.reload} />}
         </Await>
       )}
     </Page>
@@ -51,8 +55,7 @@ export default function ProposalPage({ params: { id = "" } }: PageProps) {
 }
 
 /** The space that decides, and the number of the proposal in it. */
-function SpaceAndNumber({ proposal: { spaceId, number } }: { proposal: Schemas["Proposal"] }) {
-  const space = useSpace(spaceId);
+function SpaceAndNumber({ space, number }: { space: Schemas["Space"] | undefined; number: number }) {
   return (
     <>
       {space ? (
@@ -67,8 +70,15 @@ function SpaceAndNumber({ proposal: { spaceId, number } }: { proposal: Schemas["
   );
 }
 
-function ProposalContent({ proposal, reload }: { proposal: Schemas["Proposal"]; reload(): void }) {
-  const context = useProposalContext(proposal);
+interface ContentProps {
+  proposal: Schemas["Proposal"];
+  overview: Loaded<Schemas["SpaceOverview"]>;
+  reload(): void;
+}
+
+function ProposalContent({ proposal, overview, reload }: ContentProps) {
+  const context = useProposalContext(proposal, overview);
+  const space = overview.data?.space ?? null;
   const isDraft = proposal.state === "DRAFT";
   // A link to a comment moves the focus there, which must not wait for the vote.
   const isLinked = location.hash !== "" && !isLinkToVote();
@@ -77,11 +87,11 @@ function ProposalContent({ proposal, reload }: { proposal: Schemas["Proposal"]; 
       <SignaturesSection proposal={proposal} context={context} onChange={reload} />
     ) : (
       <VoteAnchor title={proposal.title}>
-        <VotePanel proposal={proposal} />
+        <VotePanel proposal={proposal} space={space} />
       </VoteAnchor>
     );
   return (
-    <SpaceFilesProvider space={useSpace(proposal.spaceId)} canModerate={context.canModerate}>
+    <SpaceFilesProvider space={space} canModerate={context.canModerate}>
       <ProposalByline proposal={proposal} />
       {proposal.state === "ACTIVE" && <JumpToVoteButton />}
       <ProposalGrid>

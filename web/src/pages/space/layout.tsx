@@ -2,8 +2,9 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { account } from "../../api/account/session";
-import { hasIdOrSlug, type Membership, useMembership } from "../../api/membership";
+import { hasIdOrSlug } from "../../api/membership";
 import { useGet } from "../../api/queries";
+import { memberOf, useSpaceOverview } from "../../api/space-overview";
 import { Skeleton } from "../../components/loading/skeleton";
 import { Notice } from "../../components/page/notice";
 import { Page } from "../../components/page/page";
@@ -31,32 +32,23 @@ interface Props {
 }
 
 export function SpaceLayout({ slug, tab, children }: Props) {
-  const path = { idOrSlug: slug };
   const isGuest = useStore(account) === null;
-  const needsSettings = !isGuest || tab === "rules";
-  const space = useGet("/api/v1/spaces/{idOrSlug}", { path });
-  const settings = useGet(needsSettings ? "/api/v1/spaces/{idOrSlug}/settings" : null, { path });
-  const membership = useMembership(slug);
-  const offer = useInvitation(slug, membership.isKnown && !membership.member && !isGuest);
-  useFocusOnChange(membership);
+  const { data, problem, reload } = useSpaceOverview(slug);
+  const member = data && memberOf(data);
+  const offer = useInvitation(slug, (data ?? problem) !== null && !member && !isGuest);
+  useFocusOnChange(data && member !== null);
   // Render everything together, to avoid layout shift.
-  const isWaiting = needsSettings && settings.data === null && settings.problem === null;
-  const isKnown = membership.isKnown && offer.isKnown;
   const context = useLastValue(
-    space.data && isKnown && !isWaiting ? { space: space.data, member: membership.member, settings } : null,
+    data && offer.isKnown ? { space: data.space, member, settings: data.settings } : null,
     // Keep the page while a guest signs in, so that joining continues. Drop it on sign-out, as it may be private.
     !isGuest,
   );
   const changed = () => {
-    membership.reload();
+    reload();
     offer.reload();
   };
-  if (space.data === null && space.problem && isKnown) {
-    const reload = () => {
-      space.reload();
-      changed();
-    };
-    return <SpaceUnavailable problem={space.problem} invitation={offer.invitation} reload={reload} />;
+  if (data === null && problem && offer.isKnown) {
+    return <SpaceUnavailable problem={problem} invitation={offer.invitation} reload={changed} />;
   }
   if (context === null) {
     return (
@@ -134,13 +126,12 @@ function useLastValue<T>(value: T | null, isKept: boolean): T | null {
 }
 
 /** Joining and leaving remove the pressed button, so move the focus to the heading. */
-function useFocusOnChange({ member, isKnown }: Membership): void {
+function useFocusOnChange(isMember: boolean | null): void {
   const last = useRef<boolean | null>(null);
-  const isMember = member !== null;
   useEffect(() => {
-    if (isKnown && last.current !== null && last.current !== isMember) {
+    if (isMember !== null && last.current !== null && last.current !== isMember) {
       document.querySelector<HTMLElement>("main h1")?.focus();
     }
-    last.current = isKnown ? isMember : last.current;
-  }, [isMember, isKnown]);
+    last.current = isMember ?? last.current;
+  }, [isMember]);
 }

@@ -14,8 +14,7 @@ import type { SpaceContext } from "./space-context";
 const text = messages<typeof import("../../i18n/space.en.json")>("space");
 
 export function canPropose({ space, member, settings }: SpaceContext): boolean {
-  const minRole = settings.data?.settings.proposing.role ?? "MEMBER";
-  return !space.closed && isAtLeast(member?.role, minRole);
+  return !space.closed && isAtLeast(member?.role, settings.settings.proposing.role ?? "MEMBER");
 }
 
 export function MemberActions({ context, reload }: { context: SpaceContext; reload(): void }) {

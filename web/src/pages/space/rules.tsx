@@ -39,21 +39,19 @@ function EarlierVersion({ context, version }: { context: SpaceContext; version: 
           {text("old")} <a href={`/s/${context.space.slug}/rules`}>{text("current")}</a>
         </p>
       </Notice>
-      <RulesVersion context={context} of={settings} />
+      <Await of={settings} fallback={<Skeleton rows={5} lines={3} />}>
+        {(found) => <RulesVersion context={context} of={found} />}
+      </Await>
     </>
   );
 }
 
 function RulesVersion({ context: { space }, of }: { context: SpaceContext; of: SpaceContext["settings"] }) {
   return (
-    <Await of={of} fallback={<Skeleton rows={5} lines={3} />}>
-      {(found) => (
-        <>
-          <SpaceRules space={space} settings={found.settings} />
-          <VersionOrigin of={found} slug={space.slug} />
-        </>
-      )}
-    </Await>
+    <>
+      <SpaceRules space={space} settings={of.settings} />
+      <VersionOrigin of={of} slug={space.slug} />
+    </>
   );
 }
 

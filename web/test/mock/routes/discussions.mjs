@@ -31,8 +31,13 @@ export default (data) => {
     data.reports = data.reports.filter(({ commentId }) => commentId !== asked.params.commentId);
     return Object.assign(wanted(asked), changes);
   };
+  const discussionOf = (id) =>
+    data.discussions.get(id) ?? { proposalId: id, open: true, closedAt: null, closedBy: null, reason: null };
   return {
-    "GET /api/v1/proposals/{id}/comments": ({ params, query }) => pageOf(of(params.id).map(view), query),
+    "GET /api/v1/proposals/{id}/comments": ({ params, query }) => ({
+      ...pageOf(of(params.id).map(view), query),
+      discussion: discussionOf(params.id),
+    }),
     "POST /api/v1/proposals/{id}/comments": (asked) => {
       const { id: authorId } = signedIn(asked);
       const { params, body } = asked;
@@ -97,8 +102,7 @@ export default (data) => {
         data.proposals.find(({ id }) => id === proposalId).spaceId === query.get("spaceId");
       return pageOf(reports.filter(isThere), query);
     },
-    "GET /api/v1/proposals/{id}/discussion": ({ params: { id } }) =>
-      data.discussions.get(id) ?? { proposalId: id, open: true, closedAt: null, closedBy: null, reason: null },
+    "GET /api/v1/proposals/{id}/discussion": ({ params: { id } }) => discussionOf(id),
     "POST /api/v1/proposals/{id}/discussion/close": (asked) => {
       const { id } = signedIn(asked);
       const closed = { open: false, closedAt: data.at(0), closedBy: id, reason: asked.body.reason };

@@ -65,6 +65,12 @@ export default (data) => {
       space.weightUnit ||= null;
       return spaceView(space);
     },
+    [`GET ${SPACE}/overview`]: (asked) => {
+      const space = spaceOf(data, asked);
+      const member = memberOf(data, space.id, asked.me?.id);
+      const membership = member ? { role: member.role, weight: member.weight, joinedAt: member.joinedAt } : null;
+      return { space: spaceView(space), settings: settingsOf(space, null), membership };
+    },
     [`GET ${SPACE}/settings`]: (asked) => {
       const space = spaceOf(data, asked);
       asked.response.setHeader("ETag", tagOf(space));

@@ -270,6 +270,15 @@ export default (data) => {
       }
       return complete(proposal, asked.me, ballot);
     },
+    "GET /api/v1/proposals/{id}/ballot/status": async (asked) => {
+      const proposal = find(asked);
+      const ballot = mine(asked, proposal);
+      const isVoter = memberOf(data, proposal.spaceId, asked.me.id);
+      return {
+        voter: isVoter ? await voterOf(proposal, asked.me.id) : null,
+        ballot: ballot === undefined ? null : await complete(proposal, asked.me, ballot),
+      };
+    },
     "POST /api/v1/proposals/{id}/ballot/preview": (asked) => {
       const proposal = find(asked);
       const before = mine(asked, proposal);

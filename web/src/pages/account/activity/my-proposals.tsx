@@ -1,4 +1,4 @@
-import { useSpace } from "../../../api/lookups";
+import { useSpaceName } from "../../../api/lookups";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { EmptyState } from "../../../components/list/empty-state";
@@ -28,7 +28,7 @@ function MyProposalCard({
 }: {
   proposal: Schemas["ProposalSummary"];
 }) {
-  const space = useSpace(spaceId)?.name ?? null;
+  const space = useSpaceName(spaceId);
   return (
     <VoteCard
       id={id}

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { useSpace } from "../../../api/lookups";
+import { useSpaceName } from "../../../api/lookups";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { EmptyState } from "../../../components/list/empty-state";
@@ -41,7 +41,7 @@ function MyVoteCard({ vote }: { vote: Schemas["MyVote"] }) {
       <VoteCard
         id={vote.proposalId}
         title={vote.title}
-        space={useSpace(vote.spaceId)?.name ?? null}
+        space={useSpaceName(vote.spaceId)}
         state={vote.state}
         endsAt={vote.endsAt}
       >

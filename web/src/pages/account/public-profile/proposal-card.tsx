@@ -1,10 +1,10 @@
-import { useSpace } from "../../../api/lookups";
+import { useSpaceName } from "../../../api/lookups";
 import type { Schemas } from "../../../api/types";
 import { VoteCard } from "../../../connected/vote-card";
 
 /** A proposal on a public profile, with the name of its space. */
 export function ProposalCard({ vote }: { vote: Schemas["ProposalSummary"] }) {
-  const space = useSpace(vote.spaceId)?.name ?? null;
+  const space = useSpaceName(vote.spaceId);
   return (
     <VoteCard
       id={vote.id}

@@ -71,7 +71,7 @@ function VotingPower({ context, member }: { context: SpaceContext; member: Schem
         </Section>
       </div>
       <div>
-        <DelegationHelp settings={context.settings.data?.settings} />
+        <DelegationHelp settings={context.settings.settings} />
       </div>
     </div>
   );

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
-import { useGet, useList } from "../../../api/queries";
+import { useGet, usePages } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { FormButton } from "../../../components/form/form-button";
 import { EmptyState } from "../../../components/list/empty-state";
@@ -25,21 +25,23 @@ interface Props {
 
 /** The discussion of a proposal: its threads, the comment form, and the moderators' button to close it. */
 export default function Discussion({ proposal: { id }, context }: Props) {
-  const comments = useList("/api/v1/proposals/{id}/comments", { path: { id }, query: { limit: 50 } });
-  const discussion = useGet("/api/v1/proposals/{id}/discussion", { path: { id } });
+  const input = { path: { id }, query: { limit: 50 } };
+  const first = useGet("/api/v1/proposals/{id}/comments", input);
+  const comments = usePages(first, "/api/v1/proposals/{id}/comments", input);
+  const discussion = first.data?.discussion;
   const [changed, setChanged] = useState<ReadonlyMap<string, Schemas["Comment"]>>(new Map());
   const recordChange = (comment: Schemas["Comment"]) => setChanged((all) => new Map(all).set(comment.id, comment));
 
-  const isOpen = discussion.data?.open ?? true;
+  const isOpen = discussion?.open ?? true;
   const canWrite = isOpen && context.member != null;
   // Render everything together, to avoid layout shift.
-  const isKnown = context.member !== undefined && [comments, discussion].every(({ data, problem }) => data ?? problem);
+  const isKnown = context.member !== undefined && (first.data ?? first.problem) !== null;
   const threads = { ...comments, data: comments.data && groupIntoThreads(withLocalChanges(comments.data, changed)) };
   return (
     <Section title={text("title")}>
       {isKnown ? (
         <div class="stack">
-          {discussion.data && <ClosedNotice discussion={discussion.data} />}
+          {discussion && <ClosedNotice discussion={discussion} />}
           <PagedList
             of={threads}
             keyOf={({ first }) => first.id}
@@ -53,9 +55,7 @@ export default function Discussion({ proposal: { id }, context }: Props) {
             {(thread) => <ThreadView thread={thread} context={context} canWrite={canWrite} onChange={recordChange} />}
           </PagedList>
           {isOpen && <CommentFormOrHint id={id} context={context} onSent={recordChange} />}
-          {discussion.data && context.canModerate && (
-            <CloseOrReopenButton id={id} isOpen={isOpen} onChange={discussion.reload} />
-          )}
+          {discussion && context.canModerate && <CloseOrReopenButton id={id} isOpen={isOpen} onChange={first.reload} />}
         </div>
       ) : (
         <ReservedSpace />

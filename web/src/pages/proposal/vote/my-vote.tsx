@@ -1,7 +1,7 @@
 // The user's part of an open vote: the ballot form, the stored ballot, or why they cannot vote.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { NewcomerPrompt } from "../../../account/newcomer-prompt";
-import { useGet } from "../../../api/queries";
+import { forget, useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { lazy } from "../../../components/loading/lazy";
@@ -34,7 +34,7 @@ export function MyVote(props: Props) {
   return (
     <Section title={text("title")}>
       <div class="card my-vote">
-        {id === null ? <GuestHint onReady={props.onReady} /> : <VoterBallot key={id} {...props} userId={id} />}
+        {id === null ? <GuestHint onReady={props.onReady} /> : <VoterBallot key={id} {...props} />}
       </div>
     </Section>
   );
@@ -55,20 +55,19 @@ function GuestHint({ onReady }: Pick<Props, "onReady">) {
 /** What is stored on the server; null if nothing is. */
 type Ballot = Pick<Schemas["MyBallot"], "choice" | "reason" | "receipt" | "weight">;
 
-function VoterBallot({ proposal, userId, onReady, onCast }: Props & { userId: string }) {
+function VoterBallot({ proposal, onReady, onCast }: Props) {
   const { id } = proposal;
   const { hasOnlyLink } = useVoter();
   const name = useBallotStorageKey(id);
-  const voter = useGet("/api/v1/proposals/{id}/electorate/{userId}", { path: { id, userId } });
-  const stored = useGet("/api/v1/proposals/{id}/ballot", { path: { id } });
+  const status = useGet("/api/v1/proposals/{id}/ballot/status", { path: { id } });
+  const { voter = null, ballot: stored = null } = status.data ?? {};
   const [cast, setCast] = useState<Ballot | null>(null);
   const [isChanging, setChanging] = useState(false);
   const [unsent, setUnsent] = useState<PendingBallot | null>(() => readPendingBallot(name));
-  const ballot = cast ?? stored.data;
-  const isKnown = ballot !== null || isNotFound(stored.problem);
+  const ballot = cast ?? stored;
 
   // The pending ballot of an earlier visit did reach the server.
-  const hasArrived = unsent !== null && matchesStoredBallot(unsent, stored.data);
+  const hasArrived = unsent !== null && matchesStoredBallot(unsent, stored);
   useEffect(() => {
     if (hasArrived) {
       clearPendingBallot(name);
@@ -76,42 +75,40 @@ function VoterBallot({ proposal, userId, onReady, onCast }: Props & { userId: st
     }
   }, [name, hasArrived]);
 
-  const isWaiting = voter.data === null ? voter.problem === null : !isKnown && stored.problem === null;
+  const isWaiting = (status.data ?? status.problem) === null;
   useReady(!isWaiting, onReady);
 
-  if (isNotFound(voter.problem) || (voter.data?.weight === "0" && isKnown && ballot === null)) {
-    return (
-      <div class="row">
-        <Icon name="people" />
-        {hasOnlyLink && voter.data === null ? (
-          <span>{text("not-eligible")}</span>
-        ) : (
-          <NoVoteReason proposal={proposal} hasEntry={voter.data !== null} />
-        )}
-      </div>
-    );
-  }
   if (isWaiting) {
     return <Skeleton rows={2} lines={2} />;
   }
-  if (voter.data === null || !isKnown) {
-    const failed = voter.data === null ? voter : stored;
-    return failed.problem && <ErrorNotice problem={failed.problem} reload={failed.reload} />;
+  if (status.data === null && status.problem && !isNotFound(status.problem)) {
+    return <ErrorNotice problem={status.problem} reload={status.reload} />;
+  }
+  if (voter === null || (voter.weight === "0" && ballot === null)) {
+    return (
+      <div class="row">
+        <Icon name="people" />
+        {hasOnlyLink && voter === null ? (
+          <span>{text("not-eligible")}</span>
+        ) : (
+          <NoVoteReason proposal={proposal} hasEntry={voter !== null} />
+        )}
+      </div>
+    );
   }
   const finish = (receipt: Schemas["Receipt"], reason: string | null) => {
     setCast({ choice: receipt.choice, reason, receipt, weight: receipt.weight });
     setChanging(false);
     setUnsent(null);
     onCast(receipt.revision);
-    // Refresh the cache, so that returning to this page does not show the previous ballot first.
-    stored.reload();
+    forget("/api/v1/proposals/{id}/ballot/status", { path: { id } });
   };
   if (unsent !== null && !hasArrived) {
     return <UnsentBallot proposal={proposal} sent={unsent} onStored={finish} onDrop={() => setUnsent(null)} />;
   }
   return (
     <>
-      <VoterWeight voter={voter.data} hasVoted={ballot !== null} scale={proposal} />
+      <VoterWeight voter={voter} hasVoted={ballot !== null} scale={proposal} />
       {ballot !== null && !isChanging ? (
         <StoredBallot proposal={proposal} ballot={ballot} isNew={cast !== null} onChange={() => setChanging(true)}>
           {cast !== null && !hasOnlyLink && <NextVoteLink after={id} />}

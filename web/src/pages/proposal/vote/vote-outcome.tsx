@@ -24,16 +24,13 @@ const DelegatedVotes = lazy(() => import("./delegated-votes"), [], <Skeleton />)
 export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
   const { id, rules } = proposal;
   const me = useStore(account);
-  const result = useGet("/api/v1/proposals/{id}/result", { path: { id } });
-  const mine = useGet(me && "/api/v1/proposals/{id}/ballot", { path: { id } });
+  const isCounting = useIsCounting(proposal);
+  const result = useGet(isCounting === false ? "/api/v1/proposals/{id}/result" : null, { path: { id } });
+  const status = useGet(me && "/api/v1/proposals/{id}/ballot/status", { path: { id } });
+  const mine = status.data?.ballot;
   const { data, reload } = result;
-  const code = (result.problem as { code?: string } | null)?.code;
-  const isCounting = data === null && (code === "result-not-ready" || code === "result-sealed");
-  useEffect(() => {
-    const timer = isCounting ? setTimeout(reload, POLL_INTERVAL) : undefined;
-    return () => clearTimeout(timer);
-  }, [isCounting, reload]);
-  const isWaiting = (data ?? result.problem) === null || (me !== null && (mine.data ?? mine.problem) === null);
+  const isWaiting =
+    (!isCounting && (data ?? result.problem) === null) || (me !== null && (status.data ?? status.problem) === null);
   return isWaiting ? (
     <div class="vote waiting">
       <Skeleton rows={3} lines={3} />
@@ -55,10 +52,8 @@ export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
         </div>
       </Section>
       <div class="folds">
-        {mine.data && (
-          <Disclosure title={text("mine")}>
-            {() => mine.data && <StoredBallot proposal={proposal} ballot={mine.data} />}
-          </Disclosure>
+        {mine && (
+          <Disclosure title={text("mine")}>{() => <StoredBallot proposal={proposal} ballot={mine} />}</Disclosure>
         )}
         {data && <WhoVotedHow proposal={proposal} />}
         {data && rules?.delegation?.depth !== "0" && (
@@ -67,4 +62,16 @@ export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
       </div>
     </div>
   );
+}
+
+/** Whether there is no result yet; null until that is known. voting-service knows it before the proposal does. */
+function useIsCounting({ id, state }: Schemas["Proposal"]): boolean | null {
+  const isOpen = (now: string | undefined) => now === "ACTIVE" || now === "TALLYING" || now === "HELD";
+  const { data, problem, reload } = useGet(isOpen(state) ? "/api/v1/vote-summaries" : null, { query: { id: [id] } });
+  const isCounting = data ? isOpen(data.items[0]?.state) : isOpen(state) && problem === null ? null : false;
+  useEffect(() => {
+    const timer = isCounting ? setInterval(reload, POLL_INTERVAL) : undefined;
+    return () => clearInterval(timer);
+  }, [isCounting, reload]);
+  return isCounting;
 }

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { useLiveTally } from "../../../api/live-tally";
-import { useSpace } from "../../../api/lookups";
+
 import type { Schemas } from "../../../api/types";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
@@ -20,25 +20,20 @@ interface Props {
   proposal: Schemas["Proposal"];
 }
 
+interface VoterProps extends Props {
+  voter?: LinkVoter | undefined;
+  /** Null until it is known. */
+  space?: Schemas["Space"] | null;
+}
+
 /**
  * Picks what to show for a vote by its state: upcoming, open, canceled or closed. The voter is the holder of a link if
  * `voter` is set, else the signed-in user.
  */
-export default function VoteSection({ proposal, voter }: Props & { voter?: LinkVoter | undefined }) {
-  return voter ? (
-    <VoterContext.Provider value={{ ...voter, hasOnlyLink: true }}>
-      <VotePhase proposal={proposal} />
-    </VoterContext.Provider>
-  ) : (
-    <AccountVote proposal={proposal} />
-  );
-}
-
-function AccountVote({ proposal }: Props) {
+export default function VoteSection({ proposal, voter, space = null }: VoterProps) {
   const id = useStore(account)?.id ?? null;
-  const space = useSpace(proposal.spaceId);
   return (
-    <VoterContext.Provider value={{ id, space, hasOnlyLink: false }}>
+    <VoterContext.Provider value={voter ? { ...voter, hasOnlyLink: true } : { id, space, hasOnlyLink: false }}>
       <VotePhase proposal={proposal} />
     </VoterContext.Provider>
   );

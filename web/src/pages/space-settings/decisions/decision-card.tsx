@@ -1,4 +1,5 @@
 import { useGet } from "../../../api/queries";
+import { useRecentSpaceOverview } from "../../../api/space-overview";
 import type { Schemas } from "../../../api/types";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -21,7 +22,7 @@ export default function DecisionCard({ id }: { id: string }) {
 }
 
 function Decision({ proposal, reload }: { proposal: Schemas["Proposal"]; reload(): void }) {
-  const context = useProposalContext(proposal);
+  const context = useProposalContext(proposal, useRecentSpaceOverview(proposal.spaceId));
   const stopActions = allowedStopActions(proposal, context);
   return (
     <>

@@ -1,0 +1,45 @@
+// Loads a space with its settings and the user's membership, in one request.
+import { useEffect, useMemo } from "preact/hooks";
+import type { Loaded } from "../components/loading/await";
+import { useStore } from "../store";
+import { account } from "./account/session";
+import { spaceChanges } from "./client";
+import { useGet } from "./queries";
+import type { Schemas } from "./types";
+
+type Overview = Schemas["SpaceOverview"];
+
+const KEPT_FOR = 300_000;
+const latest = new Map<string, { overview: Overview; until: number; changes: number }>();
+account.watch(() => latest.clear());
+
+/** Loads it anew. Null sends no request. */
+export function useSpaceOverview(idOrSlug: string | null): Loaded<Overview> {
+  const loaded = useGet(idOrSlug === null ? null : "/api/v1/spaces/{idOrSlug}/overview", {
+    path: { idOrSlug: idOrSlug ?? "" },
+  });
+  const { data } = loaded;
+  useEffect(() => {
+    if (data !== null) {
+      latest.set(data.space.id, { overview: data, until: Date.now() + KEPT_FOR, changes: spaceChanges });
+    }
+  }, [data]);
+  return loaded;
+}
+
+/** For pages that only choose their buttons by it: a member's is used for five minutes, unless they change a space. */
+export function useRecentSpaceOverview(id: string | null): Loaded<Overview> {
+  const userId = useStore(account)?.id;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it is that of the user
+  const recent = useMemo(() => {
+    const kept = latest.get(id ?? "");
+    return kept?.overview.membership && kept.until > Date.now() && kept.changes === spaceChanges ? kept.overview : null;
+  }, [id, userId]);
+  const loaded = useSpaceOverview(recent ? null : id);
+  return recent ? { ...loaded, data: recent } : loaded;
+}
+
+/** Null for guests and non-members. */
+export function memberOf({ space, membership }: Overview): Schemas["OwnSpace"] | null {
+  return membership && { space, ...membership };
+}

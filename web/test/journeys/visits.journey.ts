@@ -1,0 +1,120 @@
+// The requests of a visit are those that the bench and the load lab send, and a page needs only a few of them.
+import { readFileSync } from "node:fs";
+import type { Page, Request } from "playwright-core";
+import { expect, it } from "vitest";
+import { idOf } from "../mock/data.mjs";
+import { journey } from "./harness";
+
+const { open, mock } = journey();
+
+const SCRIPT: Record<string, string[][]> = JSON.parse(readFileSync("../perf/visits/today.json", "utf8"));
+const OPEN = "Open the north quay to swimmers in summer";
+const DECIDED = "Plant forty trees along the windward road";
+/** High enough for the discussion to be loaded. */
+const TALL = { viewport: { width: 1280, height: 6000 } };
+
+/** A request as the script writes it. */
+function lineOf(request: Request): string {
+  const { pathname, search } = new URL(request.url());
+  const path = (pathname + search)
+    .replace(/(?<=\/users\?)id=.*/, "{people}")
+    .replace(/(?<=\/vote-summaries\?)id=.*/, "{votes}")
+    .replace(/(?<=\/proposals\/)[\w-]{36}/, "{proposal}")
+    .replace(idOf("harbour"), "{space}")
+    .replace("/harbour", "/{slug}");
+  return `${request.method()} ${path}`;
+}
+
+/** Loads the app anew. `expectStep` compares the requests since its last call with a step of the script. */
+async function visit(path: string) {
+  Object.assign(mock().data, { hasStreams: true });
+  // The app stores the account in its own form at the first refresh.
+  const first = await open("/notifications", { as: "ada", ...TALL });
+  await first.waitForFunction(() => !localStorage.getItem("account").includes("email"));
+  const page = await first.context().newPage();
+  await first.close();
+  const sent: string[] = [];
+  const refused: string[] = [];
+  page.on("request", (request) => request.url().includes("/api/") && sent.push(lineOf(request)));
+  page.on("response", (response) => response.ok() || refused.push(`${response.status()} ${response.url()}`));
+  await page.goto(path);
+  const expectStep = async (step: string, isNewTab: boolean) => {
+    const isNames = (line: string) => line.endsWith("{people}");
+    // Names are only asked for if the tab does not know them yet, and never for one card.
+    const required = (all: string[]) => all.filter((line) => !isNames(line)).sort();
+    const lines = SCRIPT[step].flat().filter((line) => isNewTab || !line.startsWith("once "));
+    const expected = required(lines.map((line) => line.replace("once ", "")));
+    await expect.poll(() => required(sent), { message: step, timeout: 30_000 }).toEqual(expected);
+    await expect.poll(() => page.locator("main .skeleton-line").count(), { message: step, timeout: 30_000 }).toBe(0);
+    const all = sent.splice(0);
+    expect(required(all), step).toEqual(expected);
+    expect(all.filter(isNames).length, step).toBeLessThanOrEqual(3);
+    expect(refused, step).toEqual([]);
+  };
+  return { page, expectStep };
+}
+
+async function vote(page: Page) {
+  await page.getByRole("radio", { name: "For" }).check();
+  await page.getByRole("button", { name: "Vote", exact: true }).click();
+}
+
+it("sends the requests of perf/visits, and none is refused", async () => {
+  const { page, expectStep } = await visit("/");
+  const follow = (href: string) => page.locator(`a[href="${href}"]`).first().dispatchEvent("click");
+  await expectStep("start", true);
+
+  await page.evaluate(() =>
+    document.querySelector("header")?.insertAdjacentHTML("beforeend", "<a href='/s/harbour'></a>"),
+  );
+  await follow("/s/harbour");
+  await expectStep("space", true);
+  await follow(`/p/${idOf(OPEN)}`);
+  await expectStep("proposal", true);
+  await vote(page);
+  await expectStep("vote", true);
+  await page.getByRole("textbox", { name: "Your comment" }).fill("I swim there.");
+  await page.getByRole("button", { name: "Comment", exact: true }).click();
+  await expectStep("comment", true);
+
+  await follow("/");
+  await expectStep("start", false);
+  await follow(`/p/${idOf(DECIDED)}`);
+  await expectStep("result", false);
+});
+
+it("sends those of a link in a mail", async () => {
+  const { expectStep } = await visit(`/p/${idOf(OPEN)}#vote`);
+
+  await expectStep("mail", true);
+});
+
+it.each([
+  ["/", ["vote-overview"], (page: Page) => page.getByRole("link", { name: OPEN })],
+  ["/s/harbour", ["overview", "proposals"], (page: Page) => page.getByRole("link", { name: OPEN })],
+  [`/p/${idOf(OPEN)}`, [idOf(OPEN), "overview", "status"], (page: Page) => page.getByRole("radio", { name: "For" })],
+  [`/p/${idOf(DECIDED)}`, [idOf(DECIDED), "result", "status"], (page: Page) => page.locator(".vote .card").first()],
+])("%s is usable after a refresh and the answers of %j", async (path, needed, part) => {
+  const isHeld = ({ pathname }: URL) =>
+    pathname.startsWith("/api/") && !["refresh", ...needed].includes(pathname.split("/").at(-1));
+  const page = await open(path, { as: "ada", ...TALL, before: (one) => one.route(isHeld, () => {}) });
+
+  await expect.poll(() => part(page).isVisible(), { timeout: 30_000 }).toBe(true);
+});
+
+it("asks for no result while the votes are counted, and shows it before the proposal knows of it", async () => {
+  const proposal = mock().data.proposals.find(({ title }) => title === DECIDED);
+  const { state } = proposal;
+  proposal.state = "TALLYING";
+  const asked: string[] = [];
+  const before = async (page: Page) => page.on("request", (request) => asked.push(request.url()));
+  const page = await open(`/p/${proposal.id}`, { as: "ada", before });
+  await page.locator(".vote [role=status]").waitFor();
+  expect(asked.filter((url) => url.endsWith("/result"))).toEqual([]);
+
+  await page.route(`**/api/v1/proposals/${proposal.id}`, () => {});
+  const result = page.waitForResponse("**/result");
+  proposal.state = state;
+
+  expect((await result).status()).toBe(200);
+});
