@@ -35,6 +35,7 @@ public final class SmtpServer implements AutoCloseable {
     private final List<Received> received = new CopyOnWriteArrayList<>();
     private volatile Script script = _ -> null;
     private @Nullable ServerSocket listener;
+    private @Nullable Thread accepting;
 
     /** Chooses replies, and may take its time. */
     public interface Script {
@@ -84,7 +85,7 @@ public final class SmtpServer implements AutoCloseable {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress("127.0.0.1", port));
             listener = socket;
-            Thread.ofPlatform().daemon().start(() -> accept(socket));
+            accepting = Thread.ofPlatform().daemon().start(() -> accept(socket));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -94,11 +95,16 @@ public final class SmtpServer implements AutoCloseable {
     public void stop() {
         try {
             Objects.requireNonNull(listener).close();
+            // The port stays open until this thread has left the system call.
+            Objects.requireNonNull(accepting).join();
             for (Socket client : clients) {
                 client.close();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while stopping", e);
         }
     }
 
