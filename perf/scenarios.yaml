@@ -1,4 +1,4 @@
-# The tests of the load lab: four types of test in five scenarios, at three scales. All rates, durations, data sizes and limits are
+# The tests of the load lab: four types of test in six scenarios, at three scales. All rates, durations, data sizes and limits are
 # defined here; the scripts in k6/, artillery/ and jmeter/ contain none. scenarios.schema.json describes this format, and
 # docs/formats/perf-run.md the results.
 version: 1
@@ -12,6 +12,7 @@ bands:
     voting: {target: 400, warning: 800, critical: 1600}          # "Vote Submission"
     retrieval: {target: 300, warning: 600, critical: 1200}       # "Proposal List"
     upload: {target: 2000, warning: 5000, critical: 10000}       # "File Upload"
+    visits: {target: 200, warning: 500, critical: 1000}          # "Response Time < 200ms", for a whole page
   resources:
     errorPercent: {target: 0.1, warning: 0.5, critical: 1}
     cpuPercent: {target: 70, warning: 80, critical: 90}
@@ -63,7 +64,7 @@ reading:
   zipf: 1.0
   pageSize: 20
 
-# rate: registrations, proposals, votes, reads or uploads per second at factor 1; for stress and spike, the highest rate.
+# rate: registrations, proposals, votes, reads, uploads or pages per second at factor 1; for stress and spike, the highest rate.
 # data: created through the API before the measurement. A voter votes once on each proposal, so voters times proposals is the
 # highest number of votes. rows: must already exist (./dao perf seed). picture: what members upload, shrunken as by the web app (0.75 MB) or
 # the original of a phone (5 MB). A member can upload 200 MB a day, and each test has a space of its own with room for 10 GB.
@@ -178,3 +179,24 @@ cells:
         local: {voters: 50, proposals: 1, picture: original}
         full: {voters: 400, proposals: 1, picture: original}
       goals: {p99Millis: 2000}
+  # Each person opens a page every 30 s at the rates of baseline and volume.
+  visits:
+    baseline:
+      rate: {ci: 4, local: 20, full: 166}
+      data: {ci: {voters: 4, proposals: 2}, local: {voters: 600, proposals: 10}, full: {voters: 5000, proposals: 10}}
+      goals: {p99Millis: 400}
+    stress:
+      rate: {ci: 6, local: 100, full: 1000}
+      data: {ci: {voters: 4, proposals: 2}, local: {voters: 600, proposals: 10}, full: {voters: 5000, proposals: 10}}
+      goals: {kneePerSecond: 167, goodputPercent: 90}
+    spike:
+      rate: {ci: 10, local: 80, full: 500}
+      data: {ci: {voters: 4, proposals: 2}, local: {voters: 600, proposals: 10}, full: {voters: 5000, proposals: 10}}
+      goals: {recoverySeconds: 10}
+    volume:
+      rate: {ci: 4, local: 20, full: 166}
+      data:
+        ci: {voters: 4, proposals: 6}
+        local: {voters: 600, proposals: 50}
+        full: {voters: 5000, proposals: 10, rows: {votes: 5000000}}
+      goals: {p99Millis: 400}

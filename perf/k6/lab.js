@@ -11,9 +11,10 @@ const file = __ENV.JOB;
 // Shared by all callers, because there are many voters and proposals.
 const voters = new SharedArray('voters', () => JSON.parse(open(file)).voters);
 const proposals = new SharedArray('proposals', () => JSON.parse(open(file)).proposals);
+const cookies = new SharedArray('cookies', () => (JSON.parse(open(file)).visit || {cookies: []}).cookies);
 const {voters: _v, proposals: _p, ...plain} = JSON.parse(open(file));
 
-export const job = Object.assign(plain, {voters, proposals});
+export const job = Object.assign(plain, {voters, proposals, visit: {...plain.visit, cookies}});
 
 export function testOptions() {
     return {

@@ -151,10 +151,10 @@ final class Lab {
         return new TemporaryFolder(root.resolve(".dao").resolve(name));
     }
 
-    /** Voting tests need new proposals without votes; other tests share the same ones. */
+    /** Tests with ballots need new proposals without votes; other tests share the same ones. */
     private List<UUID> proposals(Community community, List<UUID> shared, LoadCase cell) {
         RequiredData data = cell.data();
-        if (cell.scenario() != Scenario.VOTING) {
+        if (!cell.scenario().votes()) {
             return shared.subList(0, data.proposals());
         }
         if (data.priorVotes() > 0) {
@@ -166,7 +166,7 @@ final class Lab {
     private List<UUID> shared(Community community) {
         int most =
                 cells.stream()
-                        .filter(cell -> cell.scenario() != Scenario.VOTING)
+                        .filter(cell -> !cell.scenario().votes())
                         .mapToInt(cell -> cell.data().proposals())
                         .max()
                         .orElse(0);

@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.lab;
 
+import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.lab.tool.LoadTool;
 import com.rechain.dao.perf.scenario.LoadCase;
 import com.rechain.dao.perf.scenario.Scenario;
@@ -8,8 +9,12 @@ import java.util.List;
 
 /** The tests of one call and the tools that run them, in order. */
 record LabPlan(List<Step> steps) {
+    /** Leaves out the steps for which their tool has no script. */
     LabPlan {
-        steps = List.copyOf(steps);
+        steps = steps.stream().filter(step -> step.tool().runs(step.cell().scenario())).toList();
+        if (steps.isEmpty()) {
+            throw new UsageException("Only k6 runs the scenario visits.");
+        }
     }
 
     /** One test with one tool. */

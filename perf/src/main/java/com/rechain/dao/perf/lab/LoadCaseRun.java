@@ -82,6 +82,9 @@ final class LoadCaseRun {
                 community.voters(cell.data().voters()),
                 proposals,
                 new Pictures(folder.resolveSibling("pictures")).files(cell.data().picture()),
+                cell.scenario() == Scenario.VISITS
+                        ? community.forVisits(prefix, cell.data().voters())
+                        : null,
                 folder);
     }
 

@@ -28,7 +28,9 @@ public final class RunCommand implements PerfCommand {
     @Option(names = "--type", paramLabel = "baseline|stress|spike|volume|all")
     private String typeName = ALL;
 
-    @Option(names = "--scenario", paramLabel = "registration|proposal|voting|retrieval|upload|all")
+    @Option(
+            names = "--scenario",
+            paramLabel = "registration|proposal|voting|retrieval|upload|visits|all")
     private String scenarioName = ALL;
 
     @Option(names = "--scale", paramLabel = "ci|local|full")

@@ -55,6 +55,10 @@ public final class Space {
         return id;
     }
 
+    public String slug() {
+        return slug;
+    }
+
     public SignedIn owner() {
         return owner;
     }

@@ -17,7 +17,10 @@ public enum Scenario {
     RETRIEVAL(""),
     /** Members upload pictures, each a different one. */
     @JsonProperty("upload")
-    UPLOAD("upload");
+    UPLOAD("upload"),
+    /** Signed-in people open pages with the requests of the web app. Each whole page counts. */
+    @JsonProperty("visits")
+    VISITS("page");
 
     private final String leadStep;
 
@@ -27,6 +30,11 @@ public enum Scenario {
 
     public String text() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether its users cast ballots. */
+    public boolean votes() {
+        return this == VOTING || this == VISITS;
     }
 
     /** Whether requests of this step count for the rate. */

@@ -107,6 +107,7 @@ public final class Scenarios {
         return switch (cell.scenario()) {
             case VOTING -> tooManyVotes(cell, where);
             case UPLOAD -> tooManyPictures(cell, where);
+            case VISITS -> tooManyVisits(cell, where);
             case REGISTRATION, PROPOSAL, RETRIEVAL -> Optional.empty();
         };
     }
@@ -122,6 +123,16 @@ public final class Scenarios {
                                         cell.data().voters(),
                                         cell.data().proposals(),
                                         cell.data().pairs()));
+    }
+
+    /** A person votes on every fourth page, each time on another proposal. */
+    private static Optional<String> tooManyVisits(LoadCase cell, String where) {
+        double votes = Math.ceil(cell.intended() / cell.data().voters() / 4);
+        return votes <= cell.data().proposals()
+                ? Optional.empty()
+                : Optional.of(
+                        "%s needs %.0f proposals for the votes of each person"
+                                .formatted(where, votes));
     }
 
     private static Optional<String> tooManyPictures(LoadCase cell, String where) {

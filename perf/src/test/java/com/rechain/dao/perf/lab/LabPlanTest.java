@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rechain.dao.perf.lab.LabPlan.Step;
 import com.rechain.dao.perf.lab.tool.LoadTool;
@@ -26,6 +27,18 @@ class LabPlanTest {
         Scenarios scenarios = Scenarios.read(Path.of("scenarios.yaml"));
         registration = scenarios.cell(TestType.BASELINE, Scenario.REGISTRATION, Scale.CI);
         voting = scenarios.cell(TestType.BASELINE, Scenario.VOTING, Scale.CI);
+    }
+
+    @Test
+    void onlyK6RunsVisits() {
+        LoadCase visits =
+                Scenarios.read(Path.of("scenarios.yaml"))
+                        .cell(TestType.BASELINE, Scenario.VISITS, Scale.CI);
+
+        assertThat(LabPlan.full(List.of(visits), tools).steps())
+                .containsExactly(new Step(visits, tools.getFirst()));
+        assertThatThrownBy(() -> LabPlan.full(List.of(visits), tools.subList(1, 3)))
+                .hasMessage("Only k6 runs the scenario visits.");
     }
 
     @Test

@@ -55,7 +55,7 @@ class RunCommandTest {
                 "--type",
                 "soak");
         assertRefused(
-                "--scenario must be one of registration, proposal, voting, retrieval, upload, not login.",
+                "--scenario must be one of registration, proposal, voting, retrieval, upload, visits, not login.",
                 "--scenario",
                 "login");
         assertRefused("--scale must be one of ci, local, full, not huge.", "--scale", "huge");

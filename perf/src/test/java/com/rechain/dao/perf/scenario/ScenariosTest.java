@@ -50,7 +50,7 @@ class ScenariosTest {
             }
         }
 
-        assertThat(seconds).isLessThanOrEqualTo(50);
+        assertThat(seconds).isLessThan(60);
     }
 
     @Test

@@ -40,7 +40,7 @@ public final class Reconciler {
         switch (scenario) {
             case REGISTRATION -> registrations(prefix, writes);
             case PROPOSAL -> proposals(prefix, space, writes);
-            case VOTING ->
+            case VOTING, VISITS ->
                     new BallotComparison(ledger, mismatches, writes).compare(proposals, events);
             case UPLOAD -> new FileComparison(ledger, mismatches, writes).compare(space);
             case RETRIEVAL -> mismatches.checked("writes", writes.size());

@@ -2,6 +2,7 @@ package com.rechain.dao.perf.lab.community;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.perf.platform.Space;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -67,6 +69,56 @@ public final class Community {
         return members.subList(0, count).stream()
                 .map(member -> new Voter(member.id(), member.accessToken()))
                 .toList();
+    }
+
+    /**
+     * Starts a session for each of the first {@code count} members, and decides a vote in a new
+     * space.
+     */
+    public VisitData forVisits(String slug, int count) {
+        Space small = Space.create(anonymous, slug, "Load lab " + slug);
+        Map<String, Object> draft =
+                new HashMap<>(
+                        small.draft(
+                                "A vote that is decided",
+                                Instant.now().plus(VOTING_PERIOD).toString()));
+        // The ballot of its only member ends it.
+        draft.put(
+                "rules",
+                Map.of(
+                        "changeOfVote",
+                        "NONE",
+                        "delegation",
+                        Map.of("depth", "0"),
+                        "ending",
+                        Map.of("early", true)));
+        UUID decided = small.openProposals(1, _ -> small.owner(), _ -> draft).getFirst();
+        cast(new Voter(small.owner().id(), small.owner().accessToken()), decided);
+        if (!Await.until(
+                Duration.ofMinutes(2),
+                () -> anonymous.get("/api/v1/proposals/" + decided + "/result").succeeded())) {
+            throw new IllegalStateException("proposal %s got no result".formatted(decided));
+        }
+        List<String> cookies =
+                Space.inParallel(
+                        members.stream()
+                                .limit(count)
+                                .<Callable<String>>map(member -> () -> cookie(member))
+                                .toList());
+        return new VisitData(space.slug(), decided, cookies);
+    }
+
+    private String cookie(SignedIn member) {
+        Map<String, String> credentials =
+                Map.of("email", member.handle() + "@example.org", "password", Space.PASSWORD);
+        return anonymous
+                .post("/api/v1/auth/login", credentials)
+                .orFail()
+                .headers()
+                .allValues("Set-Cookie")
+                .stream()
+                .map(cookie -> cookie.split(";", 2)[0])
+                .collect(Collectors.joining("; "));
     }
 
     /** Publishes {@code count} proposals and returns when all of them accept votes. */

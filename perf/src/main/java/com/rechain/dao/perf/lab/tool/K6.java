@@ -2,6 +2,7 @@ package com.rechain.dao.perf.lab.tool;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.perf.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,11 @@ final class K6 implements LoadTool {
     @Override
     public String name() {
         return "k6";
+    }
+
+    @Override
+    public boolean runs(Scenario scenario) {
+        return true;
     }
 
     @Override

@@ -1,7 +1,9 @@
 package com.rechain.dao.perf.lab.tool;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.perf.lab.community.VisitData;
 import com.rechain.dao.perf.lab.community.Voter;
 import com.rechain.dao.perf.scenario.LoadCase;
 import com.rechain.dao.perf.scenario.Phase;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The job file: everything that a tool's script needs to know, as JSON.
@@ -20,6 +23,7 @@ import java.util.UUID;
  * @param prefix beginning of every name and key of this run
  * @param callers number of requests that may be open at the same time
  * @param pictures paths of the pictures to upload, none in other scenarios
+ * @param visit null in other scenarios than visits
  */
 public record LoadJob(
         String gateway,
@@ -35,6 +39,7 @@ public record LoadJob(
         List<Voter> voters,
         List<UUID> proposals,
         List<String> pictures,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VisitData visit,
         @JsonIgnore Path folder) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MIN_CALLERS = 20;

@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.lab.tool;
 
+import com.rechain.dao.perf.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,11 @@ public interface LoadTool {
 
     /** Why it cannot be used and how to install it, in one sentence; empty if it is ready. */
     Optional<String> missing();
+
+    /** Whether it has a script for {@code scenario}. */
+    default boolean runs(Scenario scenario) {
+        return scenario != Scenario.VISITS;
+    }
 
     /** The command line. */
     List<String> command(LoadJob job) throws IOException;
