@@ -18,6 +18,8 @@ import com.rechain.dao.perf.bench.suite.resource.MixedBenchmark;
 import com.rechain.dao.perf.bench.suite.session.LoginBenchmark;
 import com.rechain.dao.perf.bench.suite.session.RefreshBenchmark;
 import com.rechain.dao.perf.bench.suite.upload.UploadsBenchmark;
+import com.rechain.dao.perf.bench.suite.visit.VisitsBenchmark;
+import com.rechain.dao.perf.bench.suite.vote.ExportBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.ShardsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.StreamsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.TallyBenchmark;
@@ -43,12 +45,14 @@ final class Benchmarks {
                     new VotesBenchmark(),
                     new ShardsBenchmark(),
                     new TallyReadBenchmark(),
+                    new ExportBenchmark(),
                     new StreamsBenchmark(),
                     new HitRateBenchmark(),
                     new ProxyBenchmark(),
                     new NotificationsBenchmark(),
                     new UploadsBenchmark(),
                     new MixedBenchmark(),
+                    new VisitsBenchmark(),
                     new FloodBenchmark(),
                     new MemoryBenchmark(),
                     new DbConnectionsBenchmark(),

@@ -19,6 +19,7 @@ final class Connection {
     private final ResponseParser parser = new ResponseParser();
     private @Nullable ByteBuffer unsent;
     private @Nullable DueRequest due;
+    private boolean watching;
 
     /** Starts to connect. Requests sent before it is connected are written afterwards. */
     Connection(Selector selector, InetSocketAddress target) throws IOException {
@@ -43,6 +44,11 @@ final class Connection {
         return channel.isConnected();
     }
 
+    /** Whether it carries a stream, whose first event has arrived. */
+    boolean watching() {
+        return watching;
+    }
+
     /** Returns and clears the request that waits for a response. */
     @Nullable DueRequest takeDue() {
         DueRequest waiting = due;
@@ -52,6 +58,9 @@ final class Connection {
 
     void send(DueRequest request, byte[] bytes) throws IOException {
         due = request;
+        if (request.request().listener() != null) {
+            parser.keepBody();
+        }
         unsent = ByteBuffer.wrap(bytes);
         if (channel.isConnected()) {
             write();
@@ -75,7 +84,7 @@ final class Connection {
     /**
      * Reads the bytes that have arrived.
      *
-     * @return the response once it is complete
+     * @return the response once it is complete; that of a stream with its first event
      * @throws IOException when the connection was closed
      */
     @Nullable Response read(ByteBuffer buffer) throws IOException {
@@ -84,11 +93,16 @@ final class Connection {
             throw new IOException("the connection was closed");
         }
         buffer.flip();
-        if (!buffer.hasRemaining() || !parser.take(buffer)) {
+        if (watching || !buffer.hasRemaining()) {
             return null;
         }
+        if (!parser.take(buffer)) {
+            watching = due != null && due.request().isStream() && parser.hasChunk();
+            return watching ? new Response(parser.status(), "", "") : null;
+        }
         boolean listening = due != null && due.request().listener() != null;
-        Response response = new Response(parser.status(), listening ? parser.head() : "");
+        Response response =
+                new Response(parser.status(), listening ? parser.head() : "", parser.body());
         // A refused file is not sent to its end, so no other request can follow it.
         if (parser.closes() || unsent != null) {
             close();

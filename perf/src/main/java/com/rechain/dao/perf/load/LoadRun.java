@@ -17,6 +17,7 @@ final class LoadRun {
     private long lastSent = started;
     private long ended = started;
     private long sent;
+    private long followed;
     private long answered;
 
     LoadRun(double rate, long total) {
@@ -36,11 +37,16 @@ final class LoadRun {
     }
 
     boolean underWay() {
-        return answered < sent;
+        return answered < sent + followed;
     }
 
     boolean allAnswered() {
-        return answered == total;
+        return answered == total + followed;
+    }
+
+    /** Counts a request that is sent besides the schedule. */
+    void follow() {
+        followed++;
     }
 
     void sendWhatIsDue(Sender sender) {

@@ -37,8 +37,14 @@ public final class OpenLoop implements AutoCloseable {
     private final Set<Connection> all = new HashSet<>();
     private final Deque<DueRequest> waiting = new ArrayDeque<>();
     private final LoadRun nothing = new LoadRun(1, 0);
+    private final Deque<Stream> streams = new ArrayDeque<>();
+    private LoadRun current = nothing;
+    private Duration watched = Duration.ZERO;
+    private boolean precise = true;
     private boolean usedInTurn;
     private int lost;
+
+    private record Stream(Connection connection, long endsAt) {}
 
     public OpenLoop(URI target) {
         int port = target.getPort() < 0 ? 80 : target.getPort();
@@ -57,7 +63,9 @@ public final class OpenLoop implements AutoCloseable {
      */
     public LoadResult run(double rate, Duration duration, LongFunction<PlannedRequest> plan) {
         LoadRun run = new LoadRun(rate, Math.round(rate * duration.toMillis() / 1e3));
+        current = run;
         while (!run.allSent()) {
+            endStreams();
             run.sendWhatIsDue((number, at) -> send(new DueRequest(plan.apply(number), at), run));
             await(run.nanosUntilNext(), run);
         }
@@ -67,6 +75,25 @@ public final class OpenLoop implements AutoCloseable {
         }
         abandon(run);
         return run.result();
+    }
+
+    /**
+     * Sends a further request of the running load now. For its plan and its listeners. The result
+     * has the response, but does not count it as sent.
+     */
+    public void follow(PlannedRequest request) {
+        current.follow();
+        send(new DueRequest(request, System.nanoTime()), current);
+    }
+
+    /** Keeps each stream open for {@code time} after its first event, also from run to run. */
+    public void watchStreamsFor(Duration time) {
+        watched = time;
+    }
+
+    /** Lets requests leave up to a millisecond late, which costs much less CPU at a low rate. */
+    public void relax() {
+        precise = false;
     }
 
     /**
@@ -120,8 +147,8 @@ public final class OpenLoop implements AutoCloseable {
 
     private void await(long nanos, LoadRun run) {
         try {
-            if (nanos > COARSE_NANOS) {
-                selector.select(key -> ready(key, run), nanos / 1_000_000 - 1);
+            if (nanos > (precise ? COARSE_NANOS : 0)) {
+                selector.select(key -> ready(key, run), Math.max(1, nanos / 1_000_000 - 1));
             } else if (selector.selectNow(key -> ready(key, run)) == 0 && nanos > 0) {
                 // The selector waits at least a millisecond, which is longer than many responses
                 // take. If no request is open, only the schedule matters.
@@ -133,8 +160,10 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     private void send(DueRequest due, LoadRun run) {
-        Connection free = idle.pollFirst();
-        if (free == null && all.size() >= MAX_CONNECTIONS) {
+        // A browser cannot use the connection of a stream again, so each has a new one.
+        boolean isStream = due.request().isStream();
+        Connection free = isStream ? null : idle.pollFirst();
+        if (free == null && !isStream && all.size() - streams.size() >= MAX_CONNECTIONS) {
             waiting.addLast(due);
             return;
         }
@@ -142,7 +171,7 @@ public final class OpenLoop implements AutoCloseable {
             Connection connection = free == null ? connect() : free;
             start(connection, due, run);
         } catch (IOException _) {
-            run.record(due, new Response(0, ""));
+            run.record(due, Response.NONE);
         }
     }
 
@@ -178,7 +207,9 @@ public final class OpenLoop implements AutoCloseable {
         if (due != null) {
             run.record(due, response);
         }
-        if (!connection.open()) {
+        if (connection.watching()) {
+            streams.addLast(new Stream(connection, System.nanoTime() + watched.toNanos()));
+        } else if (!connection.open()) {
             lost++;
             all.remove(connection);
             sendWaiting(run);
@@ -191,6 +222,15 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
+    private void endStreams() {
+        long now = System.nanoTime();
+        while (!streams.isEmpty() && now - streams.getFirst().endsAt() >= 0) {
+            Connection ended = streams.removeFirst().connection();
+            ended.close();
+            all.remove(ended);
+        }
+    }
+
     private void drop(Connection connection, LoadRun run) {
         connection.close();
         lost++;
@@ -198,7 +238,7 @@ public final class OpenLoop implements AutoCloseable {
         idle.remove(connection);
         DueRequest due = connection.takeDue();
         if (due != null) {
-            run.record(due, new Response(0, ""));
+            run.record(due, Response.NONE);
         }
         sendWaiting(run);
     }
@@ -212,7 +252,7 @@ public final class OpenLoop implements AutoCloseable {
     /** Counts requests without a response at the end as failed. */
     private void abandon(LoadRun run) {
         while (!waiting.isEmpty()) {
-            run.record(waiting.removeFirst(), new Response(0, ""));
+            run.record(waiting.removeFirst(), Response.NONE);
         }
         for (Connection connection : Set.copyOf(all)) {
             if (!connection.idle()) {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * instance again costs the generator almost nothing.
  */
 public final class PlannedRequest {
+    /** A request that accepts this type opens a stream. */
+    public static final String EVENTS = "text/event-stream";
+
     private final String method;
     private final String path;
     private final Map<String, String> headers;
@@ -83,6 +86,11 @@ public final class PlannedRequest {
     /** The same request, with a listener for its response. */
     public PlannedRequest andThen(Consumer<Response> listener) {
         return new PlannedRequest(method, path, headers, body, kind, listener);
+    }
+
+    /** Whether it asks for server-sent events. */
+    boolean isStream() {
+        return EVENTS.equals(headers.get("Accept"));
     }
 
     String kind() {

@@ -5,8 +5,11 @@ package com.rechain.dao.perf.load;
  *
  * @param status 0 if there was no response
  * @param head status line and header fields
+ * @param body as far as it is text
  */
-public record Response(int status, String head) {
+public record Response(int status, String head, String body) {
+    /** Stands for a request without a response. */
+    static final Response NONE = new Response(0, "", "");
 
     /** The value of the first header field with this name; empty if there is none. */
     public String header(String name) {

@@ -2,8 +2,11 @@ package com.rechain.dao.perf.load;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the end of an HTTP/1.1 response in bytes that arrive in pieces. It reads only what a load
@@ -26,8 +29,10 @@ final class ResponseParser {
     private int headLength;
     private int status;
     private boolean closes;
+    private boolean hasChunk;
     private long left;
     private int lineLength;
+    private @Nullable ByteArrayOutputStream body;
 
     /**
      * Reads {@code bytes} up to the end of the response.
@@ -53,6 +58,22 @@ final class ResponseParser {
     void reset() {
         expecting = Expecting.HEAD;
         headLength = 0;
+        body = null;
+    }
+
+    /** Keeps the body of the next response. */
+    void keepBody() {
+        body = new ByteArrayOutputStream();
+    }
+
+    /** The body so far; empty unless it is kept. */
+    String body() {
+        return body == null ? "" : body.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Whether the head and at least a part of the first chunk have arrived. */
+    boolean hasChunk() {
+        return hasChunk;
     }
 
     /** Whether part of a response has arrived. */
@@ -106,6 +127,7 @@ final class ResponseParser {
         }
         status = (head[9] - '0') * 100 + (head[10] - '0') * 10 + (head[11] - '0');
         closes = false;
+        hasChunk = false;
         long length = -1;
         boolean chunked = false;
         for (int start = nextLine(0); start < headLength - 2; start = nextLine(start)) {
@@ -138,6 +160,14 @@ final class ResponseParser {
 
     private void takeBody(ByteBuffer bytes, Expecting next) {
         int some = (int) Math.min(left, bytes.remaining());
+        boolean isChunk = next == Expecting.CHUNK_SIZE;
+        hasChunk |= isChunk;
+        if (body != null) {
+            // Without the line end behind a chunk.
+            byte[] kept = new byte[(int) Math.clamp(left - (isChunk ? 2 : 0), 0, some)];
+            bytes.get(bytes.position(), kept);
+            body.writeBytes(kept);
+        }
         bytes.position(bytes.position() + some);
         left -= some;
         if (left == 0) {

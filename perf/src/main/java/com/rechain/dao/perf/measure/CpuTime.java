@@ -3,6 +3,7 @@ package com.rechain.dao.perf.measure;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -24,6 +25,17 @@ public record CpuTime(Map<String, Long> nanos) {
     public static CpuTime of(Map<String, Long> pids) {
         Map<String, Long> nanos = new TreeMap<>();
         pids.forEach((name, pid) -> nanos.put(name, ofProcess(pid).toNanos()));
+        return new CpuTime(nanos);
+    }
+
+    /** The same without the just-in-time compilers, which a service soon stops needing. */
+    public static CpuTime withoutCompilers(Map<String, Long> pids) {
+        Map<String, Long> nanos = new TreeMap<>(of(pids).nanos);
+        pids.forEach((name, pid) ->
+                nanos.merge(
+                        name,
+                        -CompilerTime.of(List.of(pid)).compilers() * NANOS_PER_TICK,
+                        Long::sum));
         return new CpuTime(nanos);
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 public enum ExternalProgram {
     NGINX("nginx", "apt-get install nginx-light"),
     WRK("wrk", "apt-get install wrk"),
+    MARIADB("mariadb", "apt-get install mariadb-client-core"),
     TASKSET("taskset", "apt-get install util-linux"),
     /** ImageMagick since version 7. */
     MAGICK("magick", "apt-get install imagemagick"),

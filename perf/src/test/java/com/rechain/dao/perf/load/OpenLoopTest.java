@@ -62,6 +62,62 @@ class OpenLoopTest {
     }
 
     @Test
+    void aListenerGetsTheBodyAndCanSendAFurtherRequest() {
+        server.createContext(
+                "/first",
+                exchange -> {
+                    exchange.sendResponseHeaders(201, 0);
+                    exchange.getResponseBody().write("/second".getBytes(US_ASCII));
+                    exchange.close();
+                });
+        server.createContext(
+                "/second",
+                exchange -> {
+                    exchange.sendResponseHeaders(202, -1);
+                    exchange.close();
+                });
+        load.relax();
+
+        LoadResult result =
+                load.run(
+                        100,
+                        Duration.ofMillis(50),
+                        _ ->
+                                PlannedRequest.get("/first")
+                                        .andThen(first ->
+                                                load.follow(PlannedRequest.get(first.body()))));
+
+        assertThat(result.sent()).isEqualTo(5);
+        assertThat(result.statuses()).isEqualTo(Map.of(201, 5L, 202, 5L));
+    }
+
+    @Test
+    void aStreamIsAnsweredWithItsFirstEvent() {
+        server.createContext(
+                "/stream",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody().write("data: 1\n\n".getBytes(US_ASCII));
+                    exchange.getResponseBody().flush();
+                });
+        load.watchStreamsFor(Duration.ofMinutes(1));
+
+        LoadResult result =
+                load.run(
+                        100,
+                        Duration.ofMillis(30),
+                        _ ->
+                                new PlannedRequest(
+                                        "GET",
+                                        "/stream",
+                                        Map.of("Accept", PlannedRequest.EVENTS),
+                                        null));
+
+        assertThat(result.statuses()).isEqualTo(Map.of(200, 3L));
+        assertThat(load.lost()).isZero();
+    }
+
+    @Test
     void everyRequestIsSentAndItsResponseCounted() {
         LoadResult result = load.run(200, Duration.ofSeconds(1), n -> PlannedRequest.get("/" + n));
 

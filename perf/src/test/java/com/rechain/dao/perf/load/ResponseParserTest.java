@@ -51,7 +51,7 @@ class ResponseParserTest {
 
         assertThat(parser.status()).isEqualTo(503);
         assertThat(parser.closes()).isTrue();
-        assertThat(new Response(503, parser.head()).header("content-length")).isEqualTo("0");
+        assertThat(new Response(503, parser.head(), "").header("content-length")).isEqualTo("0");
     }
 
     @Test

@@ -67,8 +67,14 @@ public final class Trial implements AutoCloseable {
 
     /** Starts a platform with changed settings. */
     public TemporaryPlatform start(UnaryOperator<FleetSettings> settings) {
+        return start(root, settings);
+    }
+
+    /** Starts the services that are built in {@code checkout}, in place of the last platform. */
+    public TemporaryPlatform start(Path checkout, UnaryOperator<FleetSettings> settings) {
+        close();
         System.out.println("  starting a platform");
-        TemporaryPlatform started = TemporaryPlatform.start(root, "bench", settings);
+        TemporaryPlatform started = TemporaryPlatform.start(checkout, "bench", settings);
         platform = started;
         return started;
     }
@@ -102,7 +108,7 @@ public final class Trial implements AutoCloseable {
                 () -> load("warm-up", target, rate, round, plan));
     }
 
-    /** The same with an existing generator, which stays open. */
+    /** Sends a load with an existing generator, which stays open. */
     public MeasuredLoad load(
             String what,
             OpenLoop generator,

@@ -25,7 +25,6 @@ public final class SeedLayout {
     private static final Duration VOTING_PERIOD = Duration.ofDays(3);
     private static final Duration OPEN_FOR = Duration.ofDays(30);
     private static final int HEAVIEST = 100;
-    private static final int MIN_MEMBERS = 10;
 
     /** Relative numbers of votes of consecutive proposals. */
     private static final int[] SHARES = {1, 2, 3, 2};
@@ -174,7 +173,7 @@ public final class SeedLayout {
         for (int i = 1; i < votes.length; i++) {
             most = Math.max(most, votes[i]);
         }
-        int members = Math.max(MIN_MEMBERS, Math.ceilDiv(most * 4, 3));
+        int members = Math.max(size.members(), Math.ceilDiv(most * 4, 3));
         if (members > size.users()) {
             throw new UsageException(
                     ("%,d votes on %,d proposals need spaces with %,d members, but there are only"

@@ -9,12 +9,19 @@ import java.time.Instant;
  * @param largest number of votes on the largest proposal
  * @param seed seed for all random choices
  * @param at the current time for the seeded data; the same values give the same data
+ * @param members the least number of members of a small space
  */
-public record SeedSize(int users, int proposals, long votes, int largest, long seed, Instant at) {
+public record SeedSize(
+        int users, int proposals, long votes, int largest, long seed, Instant at, int members) {
     private static final int MIN_COUNT = 10;
     private static final int MAX_USERS = 5_000_000;
     private static final int MAX_PROPOSALS = 1_000_000;
     private static final long MAX_VOTES = 50_000_000;
+
+    /** With spaces as small as the votes allow. */
+    public SeedSize(int users, int proposals, long votes, int largest, long seed, Instant at) {
+        this(users, proposals, votes, largest, seed, at, MIN_COUNT);
+    }
 
     public SeedSize {
         requireWithin("--users", users, MIN_COUNT, MAX_USERS);

@@ -47,7 +47,7 @@ public final class UserRows {
         return handle(account) + "@seed.example";
     }
 
-    static String slug(int space) {
+    public static String slug(int space) {
         return space == 0 ? "seed-all" : "seed-%05d".formatted(space);
     }
 

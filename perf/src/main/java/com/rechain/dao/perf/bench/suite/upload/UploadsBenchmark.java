@@ -26,7 +26,7 @@ import org.HdrHistogram.Histogram;
  */
 public final class UploadsBenchmark implements Benchmark {
     private static final Target SHRUNKEN =
-            Target.of("p99 of a picture from the web app", "ms").atMost(600);
+            Target.of("p99 of a picture from the web app", "ms").ratioAtMost(0.6);
     private static final Target ORIGINAL = Target.of("p99 of an original", "ms").atMost(2_000);
     private static final Target VOTES =
             Target.of("p99 of votes during uploads", "ms").ratioAtMost(1.2);

@@ -1,0 +1,60 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.client.Reply;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A signed-in person with a browser. */
+final class Person {
+    private static final Pattern TOKEN = Pattern.compile("\"accessToken\":\"([^\"]+)");
+
+    private final UUID id;
+    private final Visitors.Group space;
+    private String cookie;
+    private String token = "";
+
+    Person(UUID id, Visitors.Group space, String cookie) {
+        this.id = id;
+        this.space = space;
+        this.cookie = cookie;
+    }
+
+    UUID id() {
+        return id;
+    }
+
+    Visitors.Group space() {
+        return space;
+    }
+
+    String cookie() {
+        return cookie;
+    }
+
+    String token() {
+        return token;
+    }
+
+    /** Gets the first access token. */
+    Person signIn(ApiClient anonymous) {
+        Reply reply =
+                anonymous
+                        .with("Cookie", cookie)
+                        .with("X-Requested-With", "bench")
+                        .send("POST", BrowserRequests.REFRESH, null)
+                        .orFail();
+        refreshed(reply.header("Set-Cookie"), reply.body());
+        return this;
+    }
+
+    /** Keeps the tokens of a response to a refresh, if it has any. */
+    void refreshed(String setCookie, String body) {
+        Matcher found = TOKEN.matcher(body);
+        if (found.find()) {
+            token = found.group(1);
+            cookie = setCookie.split(";", 2)[0];
+        }
+    }
+}

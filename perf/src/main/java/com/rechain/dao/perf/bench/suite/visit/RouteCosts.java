@@ -1,0 +1,169 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.perf.bench.suite.visit.VisitScript.Line;
+import com.rechain.dao.perf.load.LoadResult;
+import com.rechain.dao.perf.load.OpenLoop;
+import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.measure.CpuTime;
+import com.rechain.dao.perf.platform.Platform;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Measures the CPU time of one request after the other, by process. */
+final class RouteCosts {
+    /** The read with which the others are compared. */
+    static final String LIST = "GET /api/v1/proposals?spaceId={space}&sort=newest";
+
+    private static final List<String> BESIDE_VISITS =
+            List.of(
+                    "GET /api/v1/spaces/{space}/members",
+                    "GET /api/v1/proposals/{proposal}/ballots",
+                    "GET /api/v1/proposals/{proposal}/electorate");
+    private static final Duration LOAD_TIME = Duration.ofSeconds(3);
+
+    /** Time for the work that follows a write, such as events and the electorate. */
+    private static final Duration AFTERMATH = Duration.ofMillis(1_500);
+
+    private static final int READS = 150;
+    private static final int WRITES = 30;
+    private static final int PROPOSALS = 10;
+
+    private final Platform platform;
+    private final List<Person> people;
+    private final Person inPrivate;
+    private final OpenLoop generator;
+    private final Map<String, Cost> costs = new LinkedHashMap<>();
+    private final CpuTime idlePerSecond;
+    private int turn;
+
+    /** Microseconds for one request, by process. */
+    record Cost(Map<String, Double> micros) {
+        double all() {
+            return micros.values().stream().mapToDouble(Double::doubleValue).sum();
+        }
+    }
+
+    /** Begins by measuring what the platform uses without requests. */
+    RouteCosts(Platform platform, List<Person> crowd, OpenLoop generator)
+            throws InterruptedException {
+        this.platform = platform;
+        this.generator = generator;
+        people = crowd.stream().filter(person -> !person.space().isPrivate()).toList();
+        inPrivate =
+                crowd.stream()
+                        .filter(person -> person.space().isPrivate())
+                        .findFirst()
+                        .orElseThrow();
+        Thread.sleep(AFTERMATH);
+        CpuTime before = cpu();
+        Thread.sleep(LOAD_TIME);
+        Map<String, Long> idle = new TreeMap<>(cpu().since(before).nanos());
+        idle.replaceAll((_, nanos) -> nanos / LOAD_TIME.toSeconds());
+        idlePerSecond = new CpuTime(idle);
+    }
+
+    /** The costs of the routes of {@code script}, and of some that other visits need. */
+    Map<String, Cost> measure(VisitScript script) throws InterruptedException {
+        for (String route :
+                Stream.of(List.of(LIST), script.routes(), BESIDE_VISITS)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList()) {
+            Line line = Line.parse(route);
+            boolean isRead = line.method().equals("GET");
+            measure(
+                    route,
+                    isRead ? READS : WRITES,
+                    () -> requests(nextPerson(), route).of(line, _ -> {}));
+        }
+        measure(
+                LIST + ", private",
+                READS,
+                () -> requests(inPrivate, LIST).of(Line.parse(LIST), _ -> {}));
+        measure("POST /api/v1/spaces", WRITES, () -> found(nextPerson()));
+        Person owner = nextPerson();
+        String small =
+                platform.anonymous()
+                        .as(owner.token())
+                        .post("/api/v1/spaces", space())
+                        .orFail()
+                        .text("id");
+        measure(
+                "POST /api/v1/proposals, and publish",
+                PROPOSALS,
+                () -> propose(owner, UUID.fromString(small)));
+        return costs;
+    }
+
+    /** The first load warms up, and the second is measured. */
+    private void measure(String route, int rate, Supplier<PlannedRequest> plan)
+            throws InterruptedException {
+        Duration aftermath = rate == READS ? Duration.ZERO : AFTERMATH;
+        generator.run(rate, LOAD_TIME.dividedBy(3), _ -> plan.get());
+        Thread.sleep(aftermath);
+        long began = System.nanoTime();
+        CpuTime before = cpu();
+        LoadResult result = generator.run(rate, LOAD_TIME, _ -> plan.get());
+        Thread.sleep(aftermath);
+        double seconds = (System.nanoTime() - began) / 1e9;
+        Map<String, Double> micros = new TreeMap<>();
+        cpu().since(before)
+                .nanos()
+                .forEach((name, nanos) ->
+                        micros.put(
+                                name,
+                                (nanos - seconds * idlePerSecond.nanos().getOrDefault(name, 0L))
+                                        / 1e3
+                                        / result.sent()));
+        costs.put(route, new Cost(micros));
+        System.out.printf(
+                Locale.ROOT,
+                "    %,6.0f µs  %s  %s%n",
+                new Cost(micros).all(),
+                route,
+                result.statuses());
+    }
+
+    private CpuTime cpu() {
+        return CpuTime.withoutCompilers(platform.processes());
+    }
+
+    private Person nextPerson() {
+        return people.get(turn++ % people.size());
+    }
+
+    private static BrowserRequests requests(Person person, String route) {
+        Visitors.Group space = person.space();
+        List<UUID> votes = route.endsWith("/result") ? space.closed() : space.open();
+        return new BrowserRequests(
+                person,
+                space,
+                votes.get(ThreadLocalRandom.current().nextInt(votes.size())),
+                space.listed());
+    }
+
+    private static String space() {
+        return "{\"slug\":\"s%x\",\"name\":\"Bench\",\"about\":\"Load\",\"visibility\":\"PUBLIC\"}"
+                .formatted(System.nanoTime());
+    }
+
+    private static PlannedRequest found(Person founder) {
+        return requests(founder, "").of("POST", "/api/v1/spaces", space());
+    }
+
+    private PlannedRequest propose(Person author, UUID spaceId) {
+        BrowserRequests requests = requests(author, "");
+        return requests.of("POST", "/api/v1/proposals", BrowserRequests.draft(spaceId))
+                .andThen(draft ->
+                        generator.follow(
+                                requests.of("POST", draft.header("Location") + "/publish", "{}")));
+    }
+}

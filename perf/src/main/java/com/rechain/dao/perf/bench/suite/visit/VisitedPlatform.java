@@ -1,0 +1,179 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.perf.bench.suite.visit.RouteCosts.Cost;
+import com.rechain.dao.perf.bench.trial.MeasuredLoad;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.load.OpenLoop;
+import com.rechain.dao.perf.measure.CpuTime;
+import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** A platform with visitors, and the loads that they put on it. */
+final class VisitedPlatform {
+    private static final Duration ROUND = Duration.ofSeconds(20);
+    private static final Duration EVENING = Duration.ofMinutes(1);
+
+    /** A quarter of the pages has a stream, so that a fifth of the people is watching. */
+    private static final Duration WATCHED = Duration.ofSeconds(24);
+
+    private static final Duration STRETCH = Duration.ofSeconds(10);
+    private static final int STRETCHES = 15;
+    private static final int FIRST_CROWD = 300;
+    private static final double BUSY = 0.9;
+
+    private final Trial trial;
+    private final TemporaryPlatform platform;
+    private final VisitScript script;
+    private final Visitors visitors;
+
+    /**
+     * What a load has shown.
+     *
+     * @param p95 milliseconds by step
+     * @param errors by status and route
+     * @param cpu without the compilers
+     */
+    record Round(
+            MeasuredLoad load, Map<String, Double> p95, Map<String, Integer> errors, CpuTime cpu) {
+        double millisPerPage() {
+            return cpu.microsPer(load.result().sent()) / 1e3;
+        }
+    }
+
+    /** Fills {@code platform}, which must be that of {@code trial}. */
+    VisitedPlatform(Trial trial, TemporaryPlatform platform, VisitScript script)
+            throws SQLException, InterruptedException {
+        this.trial = trial;
+        this.platform = platform;
+        this.script = script;
+        visitors = Visitors.seed(new PlatformDatabases(platform.backing(), platform.gateway()));
+        visitors.callVote(platform.anonymous());
+    }
+
+    /**
+     * Lets more and more people come, as long as the machine bears them. Returns how many it then
+     * bears with room to spare, in hundreds and at most all.
+     */
+    int warmUp() {
+        int crowd = FIRST_CROWD;
+        double bearable = crowd;
+        for (int i = 0; i < STRETCHES; i++) {
+            Round round = visits("warm-up", crowd, STRETCH);
+            double busy = round.load().busy();
+            // The compilers give way to requests.
+            bearable = crowd * BUSY / (busy * (1 - round.load().compiling() / 2));
+            boolean isOverloaded = round.p95().values().stream().anyMatch(millis -> millis > 2_000);
+            crowd =
+                    Math.clamp(
+                            (int) (isOverloaded ? crowd * 0.7 : Math.min(bearable, crowd * 1.5)),
+                            FIRST_CROWD,
+                            Visitors.PEOPLE);
+        }
+        return Math.clamp(
+                (int) (Math.min(bearable, Visitors.PEOPLE * 2) * 0.8 / 100) * 100,
+                FIRST_CROWD,
+                Visitors.PEOPLE);
+    }
+
+    /** The rounds of the trial, with so many people. */
+    List<Round> rounds(int crowd) throws Exception {
+        List<Round> rounds = new ArrayList<>();
+        try (OpenLoop generator = generator(WATCHED)) {
+            Visits visits =
+                    new Visits(visitors.signedIn(platform.anonymous(), crowd), script, generator);
+            generator.connect(crowd);
+            Supplier<MeasuredLoad> load =
+                    () ->
+                            trial.load(
+                                    crowd + " people",
+                                    generator,
+                                    Visits.rate(crowd),
+                                    ROUND,
+                                    _ -> visits.nextPage());
+            // Until the streams are open.
+            round(visits, Visits.PAGES, load);
+            trial.rounds(_ -> rounds.add(round(visits, Visits.PAGES, load)));
+        }
+        return rounds;
+    }
+
+    /** One round with all people. */
+    Round everyone() {
+        return visits("everyone", Visitors.PEOPLE, Visits.PAUSE);
+    }
+
+    /** The minute in which all people follow the mail about a new vote. */
+    Round evening() {
+        List<Person> people = visitors.signedIn(platform.anonymous(), Visitors.PEOPLE);
+        UUID vote = visitors.callVote(platform.anonymous());
+        try (OpenLoop generator = generator(WATCHED)) {
+            Visits visits = new Visits(people, script, generator);
+            double rate = (double) people.size() / EVENING.toSeconds();
+            return round(
+                    visits,
+                    List.of("mail"),
+                    () ->
+                            trial.load(
+                                    "evening",
+                                    generator,
+                                    rate,
+                                    EVENING,
+                                    n -> visits.fromMail(n, visitors.everyone(), vote)));
+        }
+    }
+
+    /** The cost of each route. */
+    Map<String, Cost> routes() throws InterruptedException {
+        try (OpenLoop generator = generator(Duration.ZERO)) {
+            return new RouteCosts(
+                            platform,
+                            visitors.signedIn(platform.anonymous(), FIRST_CROWD),
+                            generator)
+                    .measure(script);
+        }
+    }
+
+    private Round visits(String what, int crowd, Duration time) {
+        try (OpenLoop generator = generator(WATCHED)) {
+            Visits visits =
+                    new Visits(visitors.signedIn(platform.anonymous(), crowd), script, generator);
+            return round(
+                    visits,
+                    Visits.PAGES,
+                    () ->
+                            trial.load(
+                                    what,
+                                    generator,
+                                    Visits.rate(crowd),
+                                    time,
+                                    _ -> visits.nextPage()));
+        }
+    }
+
+    private OpenLoop generator(Duration watched) {
+        OpenLoop generator = new OpenLoop(platform.gateway());
+        generator.relax();
+        generator.watchStreamsFor(watched);
+        return generator;
+    }
+
+    private Round round(Visits visits, List<String> pages, Supplier<MeasuredLoad> load) {
+        visits.reset();
+        CpuTime before = CpuTime.withoutCompilers(platform.processes());
+        MeasuredLoad loaded = load.get();
+        CpuTime used = CpuTime.withoutCompilers(platform.processes()).since(before);
+        Map<String, Double> p95 = new LinkedHashMap<>();
+        Stream.concat(pages.stream(), Stream.of("vote"))
+                .forEach(step -> p95.put(step, visits.p95(step)));
+        return new Round(loaded, p95, visits.errors(), used);
+    }
+}

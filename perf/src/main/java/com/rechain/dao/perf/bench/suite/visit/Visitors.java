@@ -1,0 +1,176 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.seed.Seeding;
+import com.rechain.dao.perf.seed.layout.SeedLayout;
+import com.rechain.dao.perf.seed.layout.SeedSize;
+import com.rechain.dao.perf.seed.layout.SeededProposal;
+import com.rechain.dao.perf.seed.layout.SeededProposal.Stage;
+import com.rechain.dao.perf.seed.rows.UserRows;
+import com.rechain.dao.services.Schema;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The people of the visits, and what they look at. All are members of one large space, and each of
+ * one of five smaller ones with a hundred proposals. The last of these is private.
+ *
+ * @param everyone the large space
+ */
+record Visitors(List<Person> people, Group everyone) {
+    static final int PEOPLE = 5_000;
+
+    private static final int SPACES = 5;
+    private static final int BALLOTS = 100_000;
+    private static final int CARDS = 20;
+    private static final int DECIDED_CARDS = 5;
+
+    private static final String SESSIONS =
+            """
+            INSERT INTO session (id, account_id, user_agent, address, generation, created_at, last_used_at, idle_expires_at, expires_at)
+            SELECT id, id, '', '', 1, NOW(), NOW(), NOW() + INTERVAL 1 DAY, NOW() + INTERVAL 1 DAY FROM account\
+            """;
+    // The refresh token of a person is the id in hexadecimal, filled up to its length.
+    private static final String TOKENS =
+            """
+            INSERT INTO refresh_token (token_hash, session_id, generation, issued_at)
+            SELECT UNHEX(SHA2(RPAD(LOWER(HEX(id)), 43, '0'), 256)), id, 1, NOW() FROM account\
+            """;
+
+    /**
+     * A space.
+     *
+     * @param open its running votes, all with one choice
+     * @param listed the votes on the first page of its list
+     */
+    record Group(
+            UUID id,
+            String slug,
+            boolean isPrivate,
+            List<UUID> members,
+            List<UUID> open,
+            List<UUID> closed,
+            List<UUID> listed) {
+        /** The votes on the start page of a member. */
+        List<UUID> onStartPage() {
+            return Stream.concat(open.stream(), closed.stream().limit(DECIDED_CARDS)).toList();
+        }
+    }
+
+    /** Fills an empty platform. */
+    static Visitors seed(PlatformDatabases stores) throws SQLException, InterruptedException {
+        SeedSize size =
+                new SeedSize(
+                        PEOPLE,
+                        1 + SPACES * SeedLayout.PER_SPACE,
+                        BALLOTS,
+                        0,
+                        1,
+                        Instant.now().truncatedTo(ChronoUnit.DAYS),
+                        PEOPLE / SPACES);
+        SeedLayout layout = new SeedLayout(size);
+        new Seeding(stores, System.out).seed(size);
+        List<Group> groups =
+                IntStream.rangeClosed(0, SPACES).mapToObj(space -> group(layout, space)).toList();
+        String secret =
+                " SET visibility = 'PRIVATE' WHERE %s = UNHEX('"
+                        + hex(groups.getLast().id())
+                        + "')";
+        change(stores, Schema.USERS, SESSIONS, TOKENS, "UPDATE space" + secret.formatted("id"));
+        change(stores, Schema.PROPOSALS, "UPDATE space_reference" + secret.formatted("id"));
+        change(stores, Schema.VOTING, "UPDATE space_visibility" + secret.formatted("space_id"));
+        List<Person> people = new ArrayList<>();
+        // Neighbours in the list are in different spaces.
+        for (int n = 0; n < PEOPLE; n++) {
+            Group group = groups.get(1 + n % SPACES);
+            UUID id = group.members().get(n / SPACES);
+            people.add(new Person(id, group, "dao_refresh=" + hex(id) + "0".repeat(11)));
+        }
+        return new Visitors(people, groups.getFirst());
+    }
+
+    /** The first {@code count} people, who are signed in now if they were not. */
+    List<Person> signedIn(ApiClient anonymous, int count) {
+        List<Person> crowd = people.subList(0, count);
+        ApiClient patient = anonymous.trying(5);
+        Space.inParallel(
+                crowd.stream()
+                        .filter(person -> person.token().isEmpty())
+                        .<Callable<Person>>map(person -> () -> person.signIn(patient))
+                        .toList());
+        return crowd;
+    }
+
+    /** Opens a vote for everyone, of which all are notified. */
+    UUID callVote(ApiClient anonymous) {
+        ApiClient owner = anonymous.as(signedIn(anonymous, 1).getFirst().token()).trying(5);
+        String id =
+                owner.post("/api/v1/proposals", BrowserRequests.draft(everyone.id()))
+                        .orFail()
+                        .text("id");
+        owner.post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();
+        ApiClient last = anonymous.as(people.getLast().signIn(anonymous.trying(5)).token());
+        if (!Await.until(
+                Duration.ofMinutes(2),
+                () -> last.get("/api/v1/notifications").body().contains(id))) {
+            throw new IllegalStateException("nobody was told of proposal " + id);
+        }
+        return UUID.fromString(id);
+    }
+
+    private static Group group(SeedLayout layout, int space) {
+        List<SeededProposal> all =
+                IntStream.range(0, layout.size().proposals())
+                        .mapToObj(layout::proposal)
+                        .filter(proposal ->
+                                proposal.space() == space && proposal.stage() != Stage.DRAFT)
+                        .sorted(Comparator.comparing(SeededProposal::publishedAt).reversed())
+                        .toList();
+        Function<Stage, List<UUID>> in =
+                stage ->
+                        all.stream()
+                                .filter(one -> one.stage() == stage)
+                                .map(SeededProposal::id)
+                                .toList();
+        return new Group(
+                layout.ids().space(space),
+                UserRows.slug(space),
+                space == SPACES,
+                IntStream.range(0, layout.members(space))
+                        .mapToObj(n -> layout.accountId(space, n))
+                        .toList(),
+                in.apply(Stage.OPEN),
+                in.apply(Stage.CLOSED),
+                all.stream().limit(CARDS).map(SeededProposal::id).toList());
+    }
+
+    private static void change(PlatformDatabases stores, Schema schema, String... statements)
+            throws SQLException {
+        try (Connection connection = stores.primary(schema);
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.executeUpdate(sql);
+            }
+        }
+    }
+
+    private static String hex(UUID id) {
+        return id.toString().replace("-", "");
+    }
+}

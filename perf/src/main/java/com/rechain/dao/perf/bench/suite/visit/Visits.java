@@ -1,0 +1,146 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.perf.bench.suite.visit.VisitScript.Line;
+import com.rechain.dao.perf.load.OpenLoop;
+import com.rechain.dao.perf.load.PlannedRequest;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.HdrHistogram.Histogram;
+
+/** Lets people open pages, and times each from its first request to its last response. */
+final class Visits {
+    /** Each person opens a page this often. */
+    static final Duration PAUSE = Duration.ofSeconds(30);
+
+    static final List<String> PAGES = List.of("start", "space", "proposal", "result");
+
+    /** After so many pages the app is loaded anew: ten minutes, the life of an access token. */
+    private static final int PAGES_OF_A_TAB = 20;
+
+    private static final int VOTES_PER_COMMENT = 25;
+
+    private final List<Person> people;
+    private final VisitScript script;
+    private final OpenLoop generator;
+    private final Map<String, Histogram> times = new HashMap<>();
+    private final Map<String, Integer> errors = new TreeMap<>();
+    private long opened;
+
+    Visits(List<Person> people, VisitScript script, OpenLoop generator) {
+        this.people = people;
+        this.script = script;
+        this.generator = generator;
+    }
+
+    /** The pages that so many people open in a second. */
+    static double rate(int people) {
+        return (double) people / PAUSE.toSeconds();
+    }
+
+    /** Forgets the times and the errors. */
+    void reset() {
+        times.clear();
+        errors.clear();
+    }
+
+    /** The 95th percentile of a step, in milliseconds. */
+    double p95(String step) {
+        return histogram(step).getValueAtPercentile(95) / 1e3;
+    }
+
+    /** The number of responses that were no success, by status and route. */
+    Map<String, Integer> errors() {
+        return new TreeMap<>(errors);
+    }
+
+    /** The first request of the next page that somebody opens. The others follow by themselves. */
+    PlannedRequest nextPage() {
+        long n = opened++;
+        int number = (int) (n % people.size());
+        Person person = people.get(number);
+        Visitors.Group space = person.space();
+        // Each person is at another place of the visit.
+        long place = n / people.size() + number + number / PAGES_OF_A_TAB;
+        String page = PAGES.get((int) (place % PAGES.size()));
+        List<UUID> votes = page.equals("result") ? space.closed() : space.open();
+        BrowserRequests requests =
+                new BrowserRequests(
+                        person,
+                        space,
+                        votes.get(ThreadLocalRandom.current().nextInt(votes.size())),
+                        page.equals("start") ? space.onStartPage() : space.listed());
+        List<String> steps = page.equals("proposal") ? withVote(page) : List.of(page);
+        return new Step(steps, requests, place % PAGES_OF_A_TAB < PAGES.size()).begin();
+    }
+
+    /** The same for the person {@code n}, who follows the link in a mail and votes. */
+    PlannedRequest fromMail(long n, Visitors.Group space, UUID proposal) {
+        BrowserRequests requests =
+                new BrowserRequests(people.get((int) n), space, proposal, List.of());
+        return new Step(withVote("mail"), requests, true).begin();
+    }
+
+    private static List<String> withVote(String page) {
+        return ThreadLocalRandom.current().nextInt(VOTES_PER_COMMENT) == 0
+                ? List.of(page, "vote", "comment")
+                : List.of(page, "vote");
+    }
+
+    private Histogram histogram(String step) {
+        return times.computeIfAbsent(step, _ -> new Histogram(3));
+    }
+
+    /** The first of some steps that one person takes in a row. */
+    private final class Step {
+        private final List<String> steps;
+        private final BrowserRequests requests;
+        private final boolean isNewTab;
+        private final Deque<List<Line>> waves;
+        private final long began = System.nanoTime();
+        private int unanswered;
+
+        Step(List<String> steps, BrowserRequests requests, boolean isNewTab) {
+            this.steps = steps;
+            this.requests = requests;
+            this.isNewTab = isNewTab;
+            waves = new ArrayDeque<>(script.waves(steps.getFirst(), isNewTab));
+        }
+
+        /** Sends the next wave but for its last request, which the caller sends. */
+        PlannedRequest begin() {
+            List<Line> wave = waves.removeFirst();
+            unanswered = wave.size();
+            wave.subList(0, wave.size() - 1).forEach(line -> generator.follow(request(line)));
+            return request(wave.getLast());
+        }
+
+        private PlannedRequest request(Line line) {
+            return requests.of(line, response -> answered(line, response.status()));
+        }
+
+        private void answered(Line line, int status) {
+            if (status / 100 != 2) {
+                errors.merge(status + " " + line.route(), 1, Integer::sum);
+            }
+            if (--unanswered > 0) {
+                return;
+            }
+            if (!waves.isEmpty()) {
+                generator.follow(begin());
+                return;
+            }
+            histogram(steps.getFirst()).recordValue((System.nanoTime() - began) / 1_000);
+            if (steps.size() > 1) {
+                generator.follow(
+                        new Step(steps.subList(1, steps.size()), requests, isNewTab).begin());
+            }
+        }
+    }
+}

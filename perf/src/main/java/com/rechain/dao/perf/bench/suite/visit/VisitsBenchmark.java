@@ -1,0 +1,153 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.perf.bench.suite.visit.RouteCosts.Cost;
+import com.rechain.dao.perf.bench.suite.visit.VisitedPlatform.Round;
+import com.rechain.dao.perf.bench.trial.Benchmark;
+import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.FigureCollector;
+import com.rechain.dao.perf.bench.trial.Target;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.peer.MissingToolException;
+import com.rechain.dao.perf.peer.ReleasedBuild;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Measures what 5,000 people with a browser cost, next to the last release. */
+public final class VisitsBenchmark implements Benchmark {
+    private static final Target CROWD = Target.of("people in the comparison", "");
+    private static final Target CPU = Target.of("CPU for a page", "ms").ratioAtMost(0.333);
+    private static final Target BUSY = Target.of("machine busy", "%");
+    private static final Map<String, Target> P95 = new LinkedHashMap<>();
+    private static final Goals EVERYONE = new Goals("5,000 people");
+    private static final Goals EVENING = new Goals("evening");
+
+    /** The release asks for a ballot before there is one, and expects this answer. */
+    private static final String NO_BALLOT = "404 GET /api/v1/proposals/{proposal}/ballot";
+
+    static {
+        Stream.concat(Visits.PAGES.stream(), Stream.of("vote"))
+                .forEach(step -> P95.put(step, Target.of("p95: " + step, "ms")));
+    }
+
+    /** The goals for a load of all people. */
+    private record Goals(Target p95, Target errors, Target busy) {
+        Goals(String load) {
+            this(
+                    Target.of(load + ": p95 of the slowest page", "ms").atMost(200),
+                    Target.of(load + ": errors", "").atMost(0),
+                    Target.of(load + ": machine busy", "%").atMost(70));
+        }
+
+        List<Target> targets() {
+            return List.of(p95, errors, busy);
+        }
+
+        void add(FigureCollector figures, Round round) {
+            figures.add(p95, Collections.max(round.p95().values()));
+            figures.add(errors, round.errors().values().stream().mapToInt(Integer::intValue).sum());
+            figures.add(busy, 100 * round.load().busy());
+            figures.cost(busy, round.load());
+        }
+    }
+
+    /** What was measured of one build. */
+    private record Measured(int crowd, List<Round> rounds, Map<String, Cost> routes) {
+        static Measured of(VisitedPlatform platform, int crowd) throws Exception {
+            return new Measured(crowd, platform.rounds(crowd), platform.routes());
+        }
+    }
+
+    @Override
+    public BenchmarkDeclaration declaration() {
+        return new BenchmarkDeclaration(
+                "visits",
+                "5,000 signed-in people open a page every 30 s and vote on every fourth. Then all follow the mail about one vote within a minute.",
+                "the release " + ReleasedBuild.COMMIT + " with the requests of its own web app",
+                "Open loop of pages with the requests in perf/visits, on one platform after the other. They are compared with as many people as the release bears. CPU is without the compilers; that of a route is also without what the platform uses anyway.",
+                Stream.of(
+                                List.of(CROWD, CPU, BUSY),
+                                P95.values(),
+                                EVERYONE.targets(),
+                                EVENING.targets())
+                        .flatMap(Collection::stream)
+                        .toList());
+    }
+
+    @Override
+    public void measure(Trial trial) throws Exception {
+        Measured released = released(trial);
+        VisitedPlatform platform =
+                new VisitedPlatform(trial, trial.start(), VisitScript.read(trial.root(), "today"));
+        int bearable = platform.warmUp();
+        Measured today = Measured.of(platform, released == null ? bearable : released.crowd());
+        FigureCollector figures = trial.figures();
+        figures.add(CROWD, today.crowd());
+        for (int i = 0; i < today.rounds().size(); i++) {
+            Pair pair =
+                    new Pair(
+                            figures,
+                            today.rounds().get(i),
+                            released == null ? null : released.rounds().get(i));
+            pair.add(CPU, Round::millisPerPage);
+            pair.add(BUSY, round -> 100 * round.load().busy());
+            P95.forEach((step, target) ->
+                    pair.add(target, round -> round.p95().getOrDefault(step, Double.NaN)));
+        }
+        String table =
+                RouteTable.of(today.routes(), released == null ? Map.of() : released.routes())
+                        .toString();
+        System.out.print(table);
+        figures.note("µs of CPU for a request:\n\n" + table);
+        // Last, because they may overload the machine.
+        EVERYONE.add(figures, platform.everyone());
+        EVENING.add(figures, platform.evening());
+    }
+
+    private static @Nullable Measured released(Trial trial) throws Exception {
+        try {
+            VisitedPlatform platform =
+                    new VisitedPlatform(
+                            trial,
+                            trial.start(ReleasedBuild.require(), UnaryOperator.identity()),
+                            VisitScript.read(trial.root(), ReleasedBuild.COMMIT));
+            return Measured.of(platform, platform.warmUp());
+        } catch (MissingToolException e) {
+            System.out.println("  without a peer: " + e.sentence());
+            trial.figures().note("without a peer: " + e.sentence());
+            return null;
+        }
+    }
+
+    /** A round of today, and the same round of the release if that was measured. */
+    private record Pair(FigureCollector figures, Round today, @Nullable Round released) {
+        void add(Target target, ToDoubleFunction<Round> figure) {
+            if (!counts(target, today)) {
+                return;
+            }
+            if (released == null) {
+                figures.add(target, figure.applyAsDouble(today));
+            } else if (counts(target, released)) {
+                figures.add(target, figure.applyAsDouble(today), figure.applyAsDouble(released));
+            }
+        }
+
+        private boolean counts(Target target, Round round) {
+            Map<String, Integer> errors = new TreeMap<>(round.errors());
+            errors.remove(NO_BALLOT);
+            if (!errors.isEmpty()) {
+                figures.note("a round was left out, because requests failed: " + errors);
+            } else if (!round.load().result().counts()) {
+                figures.missing(target, "the generator could not keep the rate");
+            }
+            return errors.isEmpty() && round.load().result().counts();
+        }
+    }
+}

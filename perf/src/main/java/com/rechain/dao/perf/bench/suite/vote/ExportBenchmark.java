@@ -1,0 +1,107 @@
+package com.rechain.dao.perf.bench.suite.vote;
+
+import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.perf.bench.trial.Benchmark;
+import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.Target;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.peer.ExternalProgram;
+import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.perf.seed.Seeding;
+import com.rechain.dao.perf.seed.layout.SeedLayout;
+import com.rechain.dao.perf.seed.layout.SeedSize;
+import com.rechain.dao.services.Schema;
+import java.io.BufferedReader;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+
+/** Measures the export of all ballots of a large vote as CSV. */
+public final class ExportBenchmark implements Benchmark {
+    private static final Target TIME = Target.of("time for 100,000 ballots", "s").ratioAtMost(3);
+
+    private static final int BALLOTS = 100_000;
+    private static final int PROPOSALS = 10;
+    private static final int WARM_UPS = 5;
+    private static final String ROWS =
+            """
+            SELECT HEX(b.voter_id), b.choice, b.weight, r.weight, r.reason, r.cast_at, b.revision, HEX(b.ballot_hash)
+            FROM ballot b JOIN ballot_revision r ON r.proposal_id = b.proposal_id AND r.voter_id = b.voter_id AND r.revision = b.revision
+            WHERE b.proposal_id = UNHEX('%s') ORDER BY b.voter_id\
+            """;
+
+    @Override
+    public BenchmarkDeclaration declaration() {
+        return BenchmarkDeclaration.of(
+                "export",
+                "All ballots of one vote as CSV, through the gateway.",
+                "the database's own client, which prints the same rows",
+                "One download after the other, after five that are not measured.",
+                TIME);
+    }
+
+    @Override
+    public void measure(Trial trial) throws Exception {
+        Path client = ExternalProgram.MARIADB.require();
+        TemporaryPlatform platform = trial.start();
+        SeedSize size =
+                new SeedSize(
+                        BALLOTS,
+                        PROPOSALS,
+                        BALLOTS,
+                        BALLOTS,
+                        1,
+                        Instant.now().truncatedTo(ChronoUnit.DAYS));
+        new Seeding(new PlatformDatabases(platform.backing(), platform.gateway()), System.out)
+                .seed(size);
+        UUID vote = new SeedLayout(size).proposal(0).id();
+        URL export =
+                platform.gateway().resolve("/api/v1/proposals/" + vote + "/ballots/export").toURL();
+        ProcessBuilder query = query(client, platform.backing().replica(), vote);
+        for (int i = 0; i < WARM_UPS; i++) {
+            seconds(export::openStream);
+        }
+        trial.rounds(_ ->
+                trial.figures()
+                        .add(
+                                TIME,
+                                seconds(export::openStream),
+                                seconds(() -> query.start().getInputStream())));
+    }
+
+    private static ProcessBuilder query(Path client, Database database, UUID vote) {
+        URI address = URI.create("mysql://" + database.server().address());
+        ProcessBuilder query =
+                new ProcessBuilder(
+                        client.toString(),
+                        "--quick",
+                        "--host=" + address.getHost(),
+                        "--port=" + address.getPort(),
+                        "--user=" + database.admin().name(),
+                        "--execute=" + ROWS.formatted(vote.toString().replace("-", "")),
+                        Schema.VOTING.schemaName());
+        query.environment().put("MYSQL_PWD", database.admin().password());
+        return query.redirectError(ProcessBuilder.Redirect.INHERIT);
+    }
+
+    /** The time that it takes to open and read a table of all ballots. */
+    private static double seconds(Callable<InputStream> table) throws Exception {
+        long began = System.nanoTime();
+        try (BufferedReader lines =
+                new BufferedReader(new InputStreamReader(table.call(), StandardCharsets.UTF_8))) {
+            long rows = lines.lines().count() - 1;
+            if (rows != BALLOTS) {
+                throw new IllegalStateException("the table has " + rows + " rows");
+            }
+        }
+        return (System.nanoTime() - began) / 1e9;
+    }
+}
