@@ -21,7 +21,7 @@ final class ShardRelay implements Runnable {
     private static final Logger LOG = Logger.getLogger(ShardRelay.class);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
 
-    /** With fewer events in a batch, the relay waits longer: a batch costs as much as that many. */
+    /** With fewer events in a batch, the relay waits longer, so that more share the next one. */
     private static final int FEW = 100;
 
     private static final int LONGER = 5;

@@ -128,8 +128,10 @@ public class HeartbeatMonitor {
         if (!activity.isQuiet()) {
             writeBeat();
             resting = false;
-        } else if (quietBeats++ % Activity.QUIET_SECONDS == 0) {
-            resting = true;
+            return;
+        }
+        resting = true;
+        if (quietBeats++ % Activity.QUIET_SECONDS == 0) {
             // In this order, the replica has had time for the heartbeat that it is compared with.
             readReplica();
             writeBeat();
