@@ -58,11 +58,14 @@ public final class RateLimiter {
     public void admit(Call call, Route route, @Nullable VerifiedToken token, Runnable forward) {
         HttpServerRequest request = call.request();
         RequestKind kind = RequestKind.of(request.method(), request.uri(), route, token != null);
-        if (kind == null
-                || (kind == RequestKind.BALLOT_CHANGES
-                        && token != null
-                        && ballots.mayBeFirst(call, token.userId()))) {
+        if (kind == null) {
             forward.run();
+            return;
+        }
+        if (kind == RequestKind.BALLOT_CHANGES
+                && token != null
+                && ballots.mayBeFirst(call, token.userId())) {
+            admitFirstBallot(call, token.userId(), forward);
             return;
         }
         UUID account =
@@ -80,6 +83,17 @@ public final class RateLimiter {
             forward.run();
         } else {
             inTurn(call, account, forward);
+        }
+    }
+
+    /** Only the service can tell whether it is valid. So a flood of invalid ones is slowed down. */
+    private void admitFirstBallot(Call call, UUID voter, Runnable forward) {
+        if (!ballots.isOftenRefused(voter)) {
+            forward.run();
+        } else if (turns.isFull(voter)) {
+            refuseToWait(call, RequestKind.BALLOT_CHANGES);
+        } else {
+            inTurn(call, voter, forward);
         }
     }
 

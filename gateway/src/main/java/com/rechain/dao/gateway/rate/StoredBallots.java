@@ -4,21 +4,33 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.gateway.http.Call;
 import io.vertx.core.http.HttpMethod;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The ballots that this gateway has seen being stored. Any other one may be its voter's first.
- * Thread-safe.
+ * The ballots that this gateway has seen being stored, and the voters whose ballots are refused
+ * again and again. Any other ballot may be its voter's first. Thread-safe.
  */
 final class StoredBallots {
     /** Beyond it, the ballots that are changed least often are forgotten. */
     private static final int MAX_BALLOTS = 20_000;
 
+    /** So many refusals in a minute are no mistakes of a person. */
+    static final int MANY_REFUSALS = 60;
+
     private static final int ID_FROM = "/api/v1/proposals/".length();
 
     private final Cache<Key, Boolean> stored =
             Caffeine.newBuilder().maximumSize(MAX_BALLOTS).executor(Runnable::run).build();
+
+    private final Cache<UUID, AtomicInteger> refusals =
+            Caffeine.newBuilder()
+                    .maximumSize(MAX_BALLOTS)
+                    .expireAfterWrite(Duration.ofMinutes(1))
+                    .executor(Runnable::run)
+                    .build();
 
     private record Key(UUID voter, String proposal) {}
 
@@ -39,8 +51,16 @@ final class StoredBallots {
                 .headersEndHandler(_ -> {
                     if (call.response().getStatusCode() / 100 == 2) {
                         stored.put(key, true);
+                    } else if (call.response().getStatusCode() / 100 == 4) {
+                        refusals.get(voter, _ -> new AtomicInteger()).incrementAndGet();
                     }
                 });
         return true;
+    }
+
+    /** Whether many ballots of the voter were refused within a minute. */
+    boolean isOftenRefused(UUID voter) {
+        AtomicInteger count = refusals.getIfPresent(voter);
+        return count != null && count.get() >= MANY_REFUSALS;
     }
 }

@@ -20,9 +20,9 @@ final class Turns {
     static final int MOST_WAITING = 200;
 
     /** In a flood, the pause is so many times as long as the request before it. */
-    private static final int PAUSE = 3;
+    private static final int PAUSE = 9;
 
-    private static final long LONGEST_PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long LONGEST_PAUSE = Duration.ofMillis(250).toNanos();
 
     private final Map<UUID, Line> lines = new ConcurrentHashMap<>();
     private final long factor;

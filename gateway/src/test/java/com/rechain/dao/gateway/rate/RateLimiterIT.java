@@ -156,6 +156,34 @@ class RateLimiterIT {
     }
 
     @Test
+    void ballotsTakeTurnsAfterManyInvalidOnesAndAValidOneStillGetsThrough() throws Exception {
+        GatewayUnderTest gateway = start(builder.set("deadline.answer", "PT2M"));
+        service.respondWith(request -> request.response().setStatusCode(400).end());
+        for (int i = 0; i < StoredBallots.MANY_REFUSALS; i++) {
+            assertThat(vote(gateway, "p" + i)).isEqualTo(400);
+        }
+        Queue<HttpServerRequest> held = new ConcurrentLinkedQueue<>();
+        service.respondWith(held::add);
+        List<Integer> statuses = new CopyOnWriteArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i <= Turns.AT_A_TIME + Turns.MOST_WAITING; i++) {
+                String proposal = "q" + i;
+                var _ = threads.submit(() -> statuses.add(vote(gateway, proposal)));
+            }
+            try {
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> statuses.contains(429) && held.size() >= Turns.AT_A_TIME);
+                assertThat(held).hasSize(Turns.AT_A_TIME);
+            } finally {
+                service.respondWith(request -> request.response().setStatusCode(201).end());
+                held.forEach(request -> request.response().setStatusCode(400).end());
+            }
+        }
+
+        assertThat(vote(gateway, "valid")).isEqualTo(201);
+    }
+
+    @Test
     void gatewaysCountTogetherAndGoOnWithoutRedis() throws Exception {
         int port = RedisServers.freePort();
         RedisServer server = RedisServers.start(port);

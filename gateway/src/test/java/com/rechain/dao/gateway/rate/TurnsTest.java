@@ -28,7 +28,7 @@ class TurnsTest {
     @Test
     void aFloodGoesOneAtATimeWithPausesUntilNoneWaits() {
         enter(Turns.AT_A_TIME + Turns.FLOOD);
-        assertThat(turns.pause(ada, 1_000)).isEqualTo(3_000);
+        assertThat(turns.pause(ada, 1_000)).isEqualTo(9_000);
 
         leave(Turns.AT_A_TIME);
         assertThat(gone).hasSize(Turns.AT_A_TIME + 1);
