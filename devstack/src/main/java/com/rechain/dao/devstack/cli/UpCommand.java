@@ -68,9 +68,12 @@ final class UpCommand implements Callable<Integer> {
         // After a crash, containers may still hold the ports.
         workspace.containers().ifPresent(Containers::remove);
         LocalDemo demo = new LocalDemo(workspace, !noDemo, operators());
-        LocalStack stack = new LocalStack(workspace, kind, instances, demo.operator(), shortRun);
+        boolean trains = !noTraining && !shortRun && BackgroundTraining.isOfUse(workspace);
+        // Without AOT caches, the second compiler would double the time of the start.
+        LocalStack stack =
+                new LocalStack(workspace, kind, instances, demo.operator(), shortRun || trains);
         stack.requirePorts();
-        BackgroundTraining training = new BackgroundTraining(workspace);
+        BackgroundTraining training = new BackgroundTraining(workspace, trains);
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> stop(stack, training, workspace, console), "stop"));
@@ -116,13 +119,9 @@ final class UpCommand implements Callable<Integer> {
         try {
             rest.run();
             stack.awaitAll();
-            if (!noTraining
-                    && !shortRun
-                    && BackgroundTraining.isOfUse(Workspace.here())
-                    && training.start()) {
+            if (training.start()) {
                 console.print(
-                        "  The services are being trained in the background, so that the next"
-                                + " start is faster");
+                        "  The services are being trained in the background; after the next start they are faster");
             }
         } catch (LaunchException e) {
             // Failures during a shutdown are expected.

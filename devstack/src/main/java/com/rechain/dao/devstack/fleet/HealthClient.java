@@ -1,5 +1,6 @@
 package com.rechain.dao.devstack.fleet;
 
+import com.rechain.dao.devstack.port.Ports;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -10,6 +11,10 @@ record HealthClient(int managementPort) {
 
     /** Whether the service is ready for requests. */
     boolean ready() {
+        // Much cheaper than a request that fails.
+        if (!Ports.answers(managementPort)) {
+            return false;
+        }
         URI address = URI.create("http://127.0.0.1:" + managementPort + "/q/health/ready");
         try {
             HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();

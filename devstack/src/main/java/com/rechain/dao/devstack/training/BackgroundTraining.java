@@ -28,7 +28,11 @@ public final class BackgroundTraining implements AutoCloseable {
     private final ChildProcess process;
     private boolean closed;
 
-    public BackgroundTraining(Workspace workspace) {
+    /**
+     * @param isWanted false if it must never start
+     */
+    public BackgroundTraining(Workspace workspace, boolean isWanted) {
+        closed = !isWanted;
         List<String> command =
                 QuickJvm.command(
                         "-Xmx128m",
@@ -59,7 +63,7 @@ public final class BackgroundTraining implements AutoCloseable {
                 && availableKib() >= MEMORY_KIB;
     }
 
-    /** Begins the training. Returns false if it was closed before. */
+    /** Begins the training. Returns false if it is not wanted, or was closed before. */
     public synchronized boolean start() {
         if (!closed) {
             process.start();

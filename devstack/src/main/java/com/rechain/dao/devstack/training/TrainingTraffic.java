@@ -31,7 +31,7 @@ final class TrainingTraffic {
     /**
      * After so many requests the mix repeats. Even on a slow machine each member sends them once.
      */
-    private static final int KINDS = 20;
+    private static final int KINDS = 32;
 
     private static final Duration OPEN = Duration.ofHours(1);
 
@@ -78,6 +78,7 @@ final class TrainingTraffic {
         private final String email;
         private final String password;
         private final String space;
+        private String cookie = "";
         private final List<String> proposals = new ArrayList<>();
 
         Member(SignedIn member, DemoScript script, String space) {
@@ -106,6 +107,9 @@ final class TrainingTraffic {
             if (n % 50 == 0) {
                 return upload(n);
             }
+            if (n % 100 == 99) {
+                return found(n);
+            }
             String proposal = proposals.get(n % proposals.size());
             ApiClient api = member.api().trying(1);
             return switch (n % KINDS) {
@@ -117,13 +121,53 @@ final class TrainingTraffic {
                 case 7 -> api.get("/api/v1/proposals?q=harbour&limit=20");
                 case 9 -> api.get("/api/v1/spaces/" + space + "/members");
                 case 10 ->
-                        anonymous.post(
-                                "/api/v1/auth/login", Map.of("email", email, "password", password));
+                        keepSession(
+                                anonymous.post(
+                                        "/api/v1/auth/login",
+                                        Map.of("email", email, "password", password)));
                 case 11 -> api.get("/api/v1/users/me");
                 case 13, 17 -> anonymous.get(proposal);
                 case 14 -> anonymous.get("/api/v1/proposals?state=ACTIVE&spaceId=" + space);
+                case 20, 26 ->
+                        keepSession(
+                                anonymous
+                                        .with("Cookie", cookie)
+                                        .with("X-Requested-With", "training")
+                                        .send("POST", "/api/v1/auth/refresh", null));
+                case 21 -> api.get("/api/v1/users/me/vote-overview");
+                case 22 -> api.get("/api/v1/notifications?limit=1&unread=true");
+                case 23 -> api.get("/api/v1/spaces/" + space + "/overview");
+                case 24 ->
+                        api.get(
+                                "/api/v1/vote-summaries?id="
+                                        + proposal.substring(proposal.lastIndexOf('/') + 1));
+                case 25 -> api.get(proposal + "/ballot/status");
+                case 27 -> api.get("/api/v1/users?id=" + member.id());
+                case 28 -> api.get("/api/v1/users/me/spaces");
+                case 29 -> api.get("/api/v1/users/me/pending-votes");
+                case 30 -> api.get(proposal);
                 default -> anonymous.get("/api/v1/proposals?spaceId=" + space);
             };
+        }
+
+        private Reply keepSession(Reply reply) {
+            if (reply.succeeded()) {
+                cookie = reply.header("Set-Cookie").split(";", 2)[0];
+            }
+            return reply;
+        }
+
+        private Reply found(int n) {
+            return member.api()
+                    .post(
+                            "/api/v1/spaces",
+                            Map.of(
+                                    "slug",
+                                    "training-%x-%d".formatted(member.id().hashCode(), n),
+                                    "name",
+                                    "Training",
+                                    "visibility",
+                                    "PUBLIC"));
         }
 
         /** Uploads a picture that no other request has uploaded, and reads it. */
