@@ -14,6 +14,7 @@
 
     <properties>
         <subethasmtp.version>7.2.2</subethasmtp.version>
+        <mail-catcher.groups>com.github.davidmoten,jakarta.mail,jakarta.activation,org.eclipse.angus,org.slf4j,com.fasterxml.jackson.core</mail-catcher.groups>
     </properties>
 
     <dependencies>
@@ -108,8 +109,22 @@
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
-                            <includeGroupIds>com.github.davidmoten,jakarta.mail,jakarta.activation,org.eclipse.angus,org.slf4j,com.fasterxml.jackson.core</includeGroupIds>
+                            <includeGroupIds>${mail-catcher.groups}</includeGroupIds>
                             <outputFile>${project.build.outputDirectory}/META-INF/mail-catcher.classpath</outputFile>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>copy-the-libraries-for-the-image-of-the-mail-catcher</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>copy-dependencies</goal>
+                        </goals>
+                        <configuration>
+                            <includeScope>runtime</includeScope>
+                            <includeGroupIds>${mail-catcher.groups}</includeGroupIds>
+                            <stripVersion>true</stripVersion>
+                            <overWriteReleases>true</overWriteReleases>
+                            <outputDirectory>${project.build.directory}/mail-catcher</outputDirectory>
                         </configuration>
                     </execution>
                     <execution>

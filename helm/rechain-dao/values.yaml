@@ -92,6 +92,8 @@ global:
     enabled: false
     # -- Existing Secret instead of one that is made up once and kept; README.md lists the keys
     existingSecret: ""
+    # -- Brings a mail catcher along, which shows all mail and delivers none. Not used if global.smtp.host is set
+    mailCatcher: false
 
   networkPolicy:
     # -- Denies everything that is not listed, in and out
@@ -454,3 +456,13 @@ trial:
     storage: 2Gi
     # -- StorageClass; the cluster's default if empty
     storageClassName: ""
+  mail:
+    image:
+      # -- Image of the mail catcher
+      repository: rechain-dao/mail-catcher
+      # -- Its tag, if not that of all images
+      tag: ""
+    # -- Requests and limits
+    resources:
+      requests: {cpu: 10m, memory: 256Mi}
+      limits: {memory: 256Mi}

@@ -1,18 +1,21 @@
 # To try everything out on any cluster, without anything else. Reach it by kubectl port-forward.
 global:
-  trial: {enabled: true}
+  trial: {enabled: true, mailCatcher: true}
+  publicUrl: http://localhost:8080
 user-service:
+  # One pod each. A few people need no warm-up.
+  <<: &one
+    replicas: 1
+    warmUpSeconds: 0
+    resources: {requests: {cpu: 50m}}
   env: {DAO_SESSIONS_SECURE_COOKIE: "false"}
-  resources: {requests: {cpu: 50m}}
-proposal-service:
-  resources: {requests: {cpu: 50m}}
-voting-service:
-  resources: {requests: {cpu: 50m}}
-notification-service:
-  resources: {requests: {cpu: 50m}}
+proposal-service: *one
+voting-service: *one
+notification-service: *one
 media-service:
+  replicas: 1
+  warmUpSeconds: 0
   # One picture at a time needs less memory.
   env: {DAO_MEDIA_DECODERS_PROCESSES: "1"}
   resources: {requests: {cpu: 50m, memory: 1280Mi}, limits: {memory: 1280Mi}}
-gateway:
-  resources: {requests: {cpu: 50m}}
+gateway: *one

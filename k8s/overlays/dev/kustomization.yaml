@@ -5,6 +5,7 @@ resources:
   - ../../base
   - gateway.yaml
   - kafka.yaml
+  - mail.yaml
   - media-service.yaml
   - mysql.yaml
   - notification-service.yaml

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/managed-by: Kustomize
     helm.sh/chart: media-service-0.1.0
 spec:
-  replicas: 2
+  replicas: 1
   revisionHistoryLimit: 5
   minReadySeconds: 15
   strategy:
@@ -71,7 +71,7 @@ spec:
             - {name: management, containerPort: 9000}
           env:
             - {name: DAO_LOG_JSON, value: "true"}
-            - {name: DAO_WARM_UP_TIME, value: "15s"}
+            - {name: DAO_WARM_UP_TIME, value: "0s"}
             - {name: DAO_SHUTDOWN_DELAY, value: "5s"}
             - {name: DAO_SHUTDOWN_TIMEOUT, value: "20s"}
             - {name: JAVA_OPTS_APPEND, value: "-XX:MaxRAMPercentage=20"}
@@ -101,6 +101,7 @@ spec:
                 secretKeyRef: {name: "dao-trial", key: "internal"}
             - {name: DAO_MEDIA_STORE, value: folder}
             - {name: DAO_MEDIA_FOLDER, value: /media}
+            - {name: DAO_PUBLIC_URL, value: "http://localhost:8080"}
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
             - {name: DAO_MEDIA_DECODERS_PROCESSES, value: "1"}

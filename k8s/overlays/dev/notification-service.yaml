@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/managed-by: Kustomize
     helm.sh/chart: notification-service-0.1.0
 spec:
-  replicas: 2
+  replicas: 1
   revisionHistoryLimit: 5
   minReadySeconds: 15
   strategy:
@@ -91,7 +91,7 @@ spec:
             - {name: management, containerPort: 9000}
           env:
             - {name: DAO_LOG_JSON, value: "true"}
-            - {name: DAO_WARM_UP_TIME, value: "15s"}
+            - {name: DAO_WARM_UP_TIME, value: "0s"}
             - {name: DAO_SHUTDOWN_DELAY, value: "5s"}
             - {name: DAO_SHUTDOWN_TIMEOUT, value: "20s"}
             - {name: DAO_USER_SERVICE_URL, value: "http://dao-user-service:8080"}
@@ -119,7 +119,14 @@ spec:
             - name: DAO_INTERNAL_SECRET
               valueFrom:
                 secretKeyRef: {name: "dao-trial", key: "internal"}
-            - {name: DAO_MAIL_ENABLED, value: "false"}
+            - {name: DAO_PUBLIC_URL, value: "http://localhost:8080"}
+            - {name: DAO_MAIL_ENABLED, value: "true"}
+            - {name: DAO_MAIL_FROM, value: "dao@example.org"}
+            - {name: DAO_SMTP_HOST, value: "dao-mail"}
+            - {name: DAO_SMTP_PORT, value: "2525"}
+            - {name: DAO_SMTP_TLS, value: DISABLED}
+            - {name: DAO_MAIL_CONNECTIONS, value: "1"}
+            - {name: DAO_MAIL_PER_MINUTE, value: "600"}
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
           livenessProbe:
@@ -255,3 +262,9 @@ spec:
               app.kubernetes.io/instance: dao
               app.kubernetes.io/component: redis
       ports: [{protocol: TCP, port: 6379}]
+    - to:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/instance: dao
+              app.kubernetes.io/component: mail
+      ports: [{protocol: TCP, port: 2525}]

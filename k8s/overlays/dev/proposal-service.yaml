@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/managed-by: Kustomize
     helm.sh/chart: proposal-service-0.1.0
 spec:
-  replicas: 2
+  replicas: 1
   revisionHistoryLimit: 5
   minReadySeconds: 15
   strategy:
@@ -91,7 +91,7 @@ spec:
             - {name: management, containerPort: 9000}
           env:
             - {name: DAO_LOG_JSON, value: "true"}
-            - {name: DAO_WARM_UP_TIME, value: "15s"}
+            - {name: DAO_WARM_UP_TIME, value: "0s"}
             - {name: DAO_SHUTDOWN_DELAY, value: "5s"}
             - {name: DAO_SHUTDOWN_TIMEOUT, value: "20s"}
             - {name: DAO_USER_SERVICE_URL, value: "http://dao-user-service:8080"}
@@ -117,6 +117,7 @@ spec:
             - name: DAO_INTERNAL_SECRET
               valueFrom:
                 secretKeyRef: {name: "dao-trial", key: "internal"}
+            - {name: DAO_PUBLIC_URL, value: "http://localhost:8080"}
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
           livenessProbe:

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/managed-by: Kustomize
     helm.sh/chart: user-service-0.1.0
 spec:
-  replicas: 2
+  replicas: 1
   revisionHistoryLimit: 5
   minReadySeconds: 15
   strategy:
@@ -91,7 +91,7 @@ spec:
             - {name: management, containerPort: 9000}
           env:
             - {name: DAO_LOG_JSON, value: "true"}
-            - {name: DAO_WARM_UP_TIME, value: "15s"}
+            - {name: DAO_WARM_UP_TIME, value: "0s"}
             - {name: DAO_SHUTDOWN_DELAY, value: "5s"}
             - {name: DAO_SHUTDOWN_TIMEOUT, value: "20s"}
             - {name: DAO_PROPOSAL_SERVICE_URL, value: "http://dao-proposal-service:8080"}
@@ -123,6 +123,7 @@ spec:
             - name: DAO_TOKENS_KEY_ENCRYPTION_KEY
               valueFrom:
                 secretKeyRef: {name: "dao-trial", key: "key-encryption"}
+            - {name: DAO_PUBLIC_URL, value: "http://localhost:8080"}
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
             - {name: DAO_LOGIN_BY_MAIL, value: "true"}

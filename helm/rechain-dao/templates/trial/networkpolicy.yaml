@@ -1,5 +1,8 @@
 {{- if and .Values.global.trial.enabled .Values.global.networkPolicy.enabled }}
 {{- $ports := dict "mysql-primary" 3306 "mysql-replica" 3306 "redis" 6379 "kafka" 9092 }}
+{{- if include "dao-service.catchesMail" . }}
+{{- $_ := set $ports "mail" 2525 }}
+{{- end }}
 {{- range $component, $port := $ports }}
 ---
 apiVersion: networking.k8s.io/v1
@@ -21,7 +24,11 @@ spec:
             matchLabels:
               app.kubernetes.io/instance: {{ $.Release.Name }}
             matchExpressions:
+              {{- if eq $component "mail" }}
+              - {key: app.kubernetes.io/name, operator: In, values: [notification-service]}
+              {{- else }}
               - {key: app.kubernetes.io/name, operator: In, values: [user-service, proposal-service, voting-service, notification-service, media-service{{ ternary ", gateway" "" (eq $component "redis") }}]}
+              {{- end }}
         {{- if eq $component "mysql-primary" }}
         {{- include "dao-service.peerByComponent" (list $ "mysql-replica") | nindent 8 }}
         {{- end }}

@@ -76,7 +76,11 @@
 - {name: DAO_PUBLIC_URL, value: {{ .Values.global.publicUrl | quote }}}
 {{- end }}
 {{- if .Values.smtp }}
-{{- with .Values.global.smtp }}
+{{- $catcher := dict }}
+{{- if include "dao-service.catchesMail" . }}
+{{- $catcher = dict "host" (printf "%s-mail" .Release.Name) "port" 2525 "tls" "DISABLED" "from" (.Values.global.smtp.from | default "dao@example.org") }}
+{{- end }}
+{{- with merge $catcher .Values.global.smtp }}
 - {name: DAO_MAIL_ENABLED, value: {{ ternary "true" "false" (ne .host "") | quote }}}
 {{- if .host }}
 - {name: DAO_MAIL_FROM, value: {{ .from | quote }}}

@@ -41,6 +41,11 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{ .Values.global.trial.existingSecret | default (printf "%s-trial" .Release.Name) }}
 {{- end }}
 
+{{/* Not empty where mail goes to the catcher of a trial. An SMTP server that is named wins. */}}
+{{- define "dao-service.catchesMail" -}}
+{{- with .Values.global }}{{ if and .trial.enabled .trial.mailCatcher (not .smtp.host) }}yes{{ end }}{{ end }}
+{{- end }}
+
 {{/* How the schema is brought up to date: hook, initContainer, atStart or none. */}}
 {{- define "dao-service.migration" -}}
 {{- if not .Values.database.enabled }}none

@@ -120,8 +120,8 @@
 
 {{- define "dao-service.validate.mail" -}}
 {{- $global := .Values.global }}
-{{- if and .Values.smtp $global.smtp.host }}
-{{- if not $global.smtp.from }}
+{{- if and .Values.smtp (or $global.smtp.host (include "dao-service.catchesMail" .)) }}
+{{- if and $global.smtp.host (not $global.smtp.from) }}
 {{- fail "global.smtp.from is missing: set the address that mail is sent from, for example dao@example.org, or leave global.smtp.host empty to send none." }}
 {{- end }}
 {{- if not $global.publicUrl }}

@@ -1,14 +1,20 @@
 {{- include "dao-service.validate" . }}
 {{- $migrates := eq (include "dao-service.migration" .) "initContainer" }}
+{{- $kept := and .Values.autoscaling.enabled (include "dao-service.keptReplicas" .) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ include "dao-service.fullname" . }}
   namespace: {{ .Release.Namespace }}
   labels: {{- include "dao-service.labels" . | nindent 4 }}
+  {{- if $kept }}
+  annotations: {rechain.dao/kept-replicas: "true"}
+  {{- end }}
 spec:
   {{- if not .Values.autoscaling.enabled }}
   replicas: {{ .Values.replicas }}
+  {{- else if $kept }}
+  replicas: {{ $kept }}
   {{- end }}
   revisionHistoryLimit: {{ .Values.revisionHistoryLimit }}
   minReadySeconds: {{ .Values.minReadySeconds }}

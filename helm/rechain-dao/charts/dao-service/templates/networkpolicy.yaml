@@ -67,6 +67,9 @@ spec:
     {{- if and $.Values.smtp $.Values.global.smtp.host }}
     - to: {{- toYaml .smtp.to | nindent 8 }}
       ports: [{protocol: TCP, port: {{ $.Values.global.smtp.port }}}]
+    {{- else if and $.Values.smtp (include "dao-service.catchesMail" $) }}
+    - to: {{- include "dao-service.peerByComponent" (list $ "mail") | nindent 8 }}
+      ports: [{protocol: TCP, port: 2525}]
     {{- end }}
     {{- with $.Values.networkPolicy.extraEgress }}
     {{- toYaml . | nindent 4 }}

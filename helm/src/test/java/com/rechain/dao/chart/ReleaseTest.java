@@ -39,7 +39,10 @@ class ReleaseTest {
 
     @Test
     void notesSayWhetherPasskeysAndWebhooksAreOff() {
-        assertThat(Chart.trial().notes())
+        assertThat(
+                        Chart.trial()
+                                .with("global", "{publicUrl: '', trial: {mailCatcher: false}}")
+                                .notes())
                 .contains("NO PASSKEYS", "Proposals send NO WEBHOOKS", "Spaces send NO WEBHOOKS");
         assertThat(
                         Chart.trial()

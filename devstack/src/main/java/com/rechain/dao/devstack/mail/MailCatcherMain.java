@@ -8,7 +8,7 @@ import java.time.Clock;
 import java.util.concurrent.Executors;
 import org.subethamail.smtp.server.SMTPServer;
 
-/** The main class of the mail catcher. Listens on the loopback interface only. */
+/** The main class of the mail catcher. Its page listens on the loopback interface only. */
 public final class MailCatcherMain {
     /** Larger mails are refused. */
     private static final int LARGEST_MAIL = 10 << 20;
@@ -18,7 +18,8 @@ public final class MailCatcherMain {
     private MailCatcherMain() {}
 
     /**
-     * @param arguments the ports for SMTP and for the page
+     * @param arguments the ports for SMTP and for the page, and the address for SMTP if it is not
+     *     loopback
      */
     public static void main(String... arguments) throws IOException {
         Mailbox mailbox = new Mailbox(KEPT_BYTES, Clock.systemUTC());
@@ -32,7 +33,7 @@ public final class MailCatcherMain {
         pages.start();
 
         SMTPServer.port(Integer.parseInt(arguments[0]))
-                .bindAddress(loopback)
+                .bindAddress(arguments.length > 2 ? InetAddress.ofLiteral(arguments[2]) : loopback)
                 .hostName("localhost")
                 .softwareName("REChain DAO mail catcher")
                 .maxMessageSize(LARGEST_MAIL)

@@ -163,7 +163,8 @@ public final class Release {
                                 "mysql:9.7",
                                 "redis:8.0",
                                 "apache/kafka:4.1.1",
-                                "rechain-dao/backup:" + VERSION));
+                                "rechain-dao/backup:" + VERSION,
+                                "rechain-dao/mail-catcher:" + VERSION));
         for (String service : ServiceName.texts()) {
             String image = "rechain-dao/" + service + ":";
             Command.of("docker", "tag", image + VERSION, image + NEXT_VERSION).run();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.chart.render.Chart;
+import com.rechain.dao.chart.render.FakeApiServer;
+import com.rechain.dao.chart.render.FakeApiServer.Kind;
 import com.rechain.dao.chart.render.Manifests;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,60 @@ class ScalingTest {
                                         "/spec/metrics/2/external/metric/selector/matchLabels/application")
                                 .asText())
                 .isEqualTo("voting-service");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    switched on                          | 5 | false | false | Apply  | false | 5
+                    switched on with a higher minimum    | 1 | false | false | Apply  | false | 2
+                    the autoscaler has not acted yet     | 2 | true  | true  | Apply  | false | 2
+                    the autoscaler has taken over        | 4 | true  | true  | Apply  | true  |
+                    Helm 3 would delete the field        | 4 | true  | true  | Update | true  | 4
+                    autoscaled since it was installed    | 4 | true  | false | Update | true  |
+                    """)
+    void anUpgradeKeepsThePodsThatRun(
+            String state,
+            int running,
+            boolean isAutoscaled,
+            boolean wasKept,
+            String operation,
+            boolean wasScaled,
+            Integer replicas) {
+        String name = "live-gateway";
+        FakeApiServer.put(
+                Kind.DEPLOYMENT,
+                name,
+                """
+                "spec": {"replicas": %d},
+                "metadata": {"annotations": {%s}, "managedFields": [{"operation": "%s"}%s]}
+                """
+                        .formatted(
+                                running,
+                                wasKept ? "\"rechain.dao/kept-replicas\": \"true\"" : "",
+                                operation,
+                                wasScaled
+                                        ? ", {\"operation\": \"Update\", \"subresource\": \"scale\"}"
+                                        : ""));
+        if (isAutoscaled) {
+            FakeApiServer.put(Kind.AUTOSCALER, name, "\"spec\": {}");
+        }
+        try {
+            JsonNode deployment =
+                    Manifests.parse(
+                                    Chart.external()
+                                            .with("gateway.autoscaling.enabled", "true")
+                                            .text("live"))
+                            .one("Deployment", name);
+
+            assertThat(deployment.at("/spec/replicas").numberValue()).as(state).isEqualTo(replicas);
+            assertThat(deployment.at("/metadata/annotations").has("rechain.dao/kept-replicas"))
+                    .isEqualTo(replicas != null);
+        } finally {
+            FakeApiServer.remove(name);
+        }
     }
 
     @Test

@@ -33,6 +33,39 @@ class TrialTest {
     }
 
     @Test
+    void startsOnePodOfEachService() {
+        assertThat(trial.all("Deployment"))
+                .hasSize(8)
+                .allMatch(one -> one.at("/spec/replicas").asInt() == 1);
+    }
+
+    @Test
+    void sendsMailToTheCatcherWithLinksToThePortForward() {
+        assertThat(trial.variable("notification-service", "DAO_MAIL_ENABLED")).isEqualTo("true");
+        assertThat(trial.variable("notification-service", "DAO_SMTP_HOST")).isEqualTo("dao-mail");
+        assertThat(trial.variable("notification-service", "DAO_PUBLIC_URL"))
+                .isEqualTo("http://localhost:8080");
+        assertThat(trial.one("Service", "dao-mail").at("/spec/ports").findValuesAsText("port"))
+                .containsExactly(trial.variable("notification-service", "DAO_SMTP_PORT"));
+        assertThat(Chart.trial().notes())
+                .contains("port-forward deployment/dao-mail 8190")
+                .doesNotContain("NO MAIL");
+    }
+
+    @Test
+    void anSmtpServerTakesThePlaceOfTheCatcher() {
+        Manifests rendered =
+                Chart.trial()
+                        .with("global.smtp", "{host: smtp.example.org, from: a@example.org}")
+                        .render();
+
+        assertThat(rendered.variable("notification-service", "DAO_SMTP_HOST"))
+                .isEqualTo("smtp.example.org");
+        assertThat(rendered.variable("notification-service", "DAO_SMTP_TLS")).isEqualTo("REQUIRED");
+        assertThat(rendered.names("Deployment")).doesNotContain("dao-mail");
+    }
+
+    @Test
     void replicatesByTransactionIdsAndSemiSynchronously() {
         assertThat(mysql("primary").path("args"))
                 .extracting(JsonNode::asText)
@@ -81,7 +114,8 @@ class TrialTest {
 
     @Test
     void keepsExistingSecrets() {
-        FakeApiServer.putSecret("kept-trial", "{\"voting-app\": \"b2xk\"}");
+        FakeApiServer.put(
+                FakeApiServer.Kind.SECRET, "kept-trial", "\"data\": {\"voting-app\": \"b2xk\"}");
         try {
             JsonNode data =
                     Manifests.parse(Chart.trial().text("kept"))
@@ -91,7 +125,7 @@ class TrialTest {
             assertThat(decoded(data.path("voting-app"))).isEqualTo("old");
             assertThat(decoded(data.path("voting-read"))).hasSize(32);
         } finally {
-            FakeApiServer.removeSecret("kept-trial");
+            FakeApiServer.remove("kept-trial");
         }
     }
 

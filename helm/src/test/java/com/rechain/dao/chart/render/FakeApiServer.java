@@ -10,17 +10,46 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
- * A Kubernetes API server with nothing but Secrets, which tests add and remove. Helm looks Secrets
- * up while it renders the chart.
+ * A Kubernetes API server with the objects that tests add. Helm looks them up while it renders the
+ * chart.
  */
 public final class FakeApiServer {
     private static final FakeApiServer INSTANCE = new FakeApiServer();
 
-    private final Map<String, String> secrets = new ConcurrentHashMap<>();
+    private final Map<String, String> objects = new ConcurrentHashMap<>();
+
+    /** What the chart looks up. */
+    public enum Kind {
+        SECRET("v1", "Secret"),
+        DEPLOYMENT("apps/v1", "Deployment"),
+        AUTOSCALER("autoscaling/v2", "HorizontalPodAutoscaler");
+
+        private final String version;
+        private final String text;
+
+        Kind(String version, String text) {
+            this.version = version;
+            this.text = text;
+        }
+
+        private String group() {
+            return (version.contains("/") ? "/apis/" : "/api/") + version;
+        }
+
+        private String plural() {
+            return text.toLowerCase(Locale.ROOT) + "s";
+        }
+
+        private String path(String name) {
+            return group() + "/namespaces/dao/" + plural() + "/" + name;
+        }
+    }
 
     private FakeApiServer() {
         try {
@@ -41,34 +70,37 @@ public final class FakeApiServer {
         // Calling any method loads the class, which starts the server.
     }
 
-    /** The Secrets that exist now. */
-    static Map<String, String> secrets() {
-        return Map.copyOf(INSTANCE.secrets);
+    /** The objects that exist now. */
+    static Map<String, String> objects() {
+        return Map.copyOf(INSTANCE.objects);
     }
 
     /**
-     * Adds a Secret.
+     * Adds an object to the namespace {@code dao}.
      *
-     * @param data base64 values by key, as JSON
+     * @param fields its fields but for kind and apiVersion, as JSON without the outer braces
      */
-    public static void putSecret(String name, String data) {
-        INSTANCE.secrets.put(name, data);
+    public static void put(Kind kind, String name, String fields) {
+        INSTANCE.objects.put(
+                kind.path(name),
+                "{\"kind\": \"%s\", \"apiVersion\": \"%s\", %s}"
+                        .formatted(kind.text, kind.version, fields));
     }
 
-    public static void removeSecret(String name) {
-        INSTANCE.secrets.remove(name);
+    /** Removes the objects of this name. */
+    public static void remove(String name) {
+        Stream.of(Kind.values()).forEach(kind -> INSTANCE.objects.remove(kind.path(name)));
     }
 
     private void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
-        String secret = secrets.get(path.substring(path.lastIndexOf('/') + 1));
-        if (path.equals("/api/v1")) {
-            send(exchange, 200, RESOURCES);
-        } else if (secret != null) {
-            send(exchange, 200, SECRET.formatted(secret));
-        } else {
-            send(exchange, 404, NOT_FOUND);
-        }
+        String found =
+                Stream.of(Kind.values())
+                        .filter(kind -> kind.group().equals(path))
+                        .map(kind -> RESOURCES.formatted(kind.version, kind.plural(), kind.text))
+                        .findFirst()
+                        .orElse(objects.get(path));
+        send(exchange, found == null ? 404 : 200, found == null ? NOT_FOUND : found);
     }
 
     private static void send(HttpExchange exchange, int status, String json) throws IOException {
@@ -94,13 +126,10 @@ public final class FakeApiServer {
 
     private static final String RESOURCES =
             """
-            {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": "v1", "resources": [
-              {"name": "secrets", "singularName": "secret", "namespaced": true, "kind": "Secret", "verbs": ["get"]}]}
+            {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": "%s", "resources": [
+              {"name": "%s", "namespaced": true, "kind": "%s", "verbs": ["get"]}]}
             """;
-    private static final String SECRET =
-            """
-            {"kind": "Secret", "apiVersion": "v1", "metadata": {"name": "kept"}, "data": %s}
-            """;
+
     private static final String NOT_FOUND =
             """
             {"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "NotFound", "code": 404}

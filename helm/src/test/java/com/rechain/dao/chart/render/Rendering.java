@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * and most tests ask for the same few, so equal renderings share their text.
  *
  * @param values the content of each file of values
- * @param secrets the Secrets that Helm can look up
+ * @param objects the objects that Helm can look up
  */
-record Rendering(Path sources, String release, List<String> values, Map<String, String> secrets) {
+record Rendering(Path sources, String release, List<String> values, Map<String, String> objects) {
     static final String KUBERNETES = "1.34.0";
 
     private static final Map<Rendering, String> TEXTS = new ConcurrentHashMap<>();
@@ -26,7 +26,7 @@ record Rendering(Path sources, String release, List<String> values, Map<String, 
     static String text(Path sources, String release, List<Path> valueFiles) {
         List<String> values = valueFiles.stream().map(Rendering::read).toList();
         return TEXTS.computeIfAbsent(
-                new Rendering(sources, release, values, FakeApiServer.secrets()),
+                new Rendering(sources, release, values, FakeApiServer.objects()),
                 _ -> render(sources, release, valueFiles));
     }
 
