@@ -33,9 +33,9 @@ export function useDescribeError(): typeof describeError {
   return describeError;
 }
 
-/** An error in the user's language, by its code. */
+/** An error in the user's language, by its code. A message can name the minutes to wait. */
 export function describeError(problem: DisplayError): string {
-  return byCode.find(problem.code ?? "") ?? general("problem");
+  return byCode.find(problem.code ?? "", { count: Math.ceil((problem.retryAfter || 1) / 60) }) ?? general("problem");
 }
 
 /** Why a field was refused. The server's sentence is English, so it comes last. */

@@ -1,6 +1,7 @@
 // Checks that all languages have the same messages, and that every code of the API has one.
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { describeError, loadErrorMessages } from "../../src/i18n/errors";
 import { LANGUAGES, type Language, setLanguage } from "../../src/i18n/language";
 import { loadMessages, type Message, messages } from "../../src/i18n/messages";
 import { CONTRACT_NAMES, readContract } from "../../tools/sources.mjs";
@@ -77,6 +78,17 @@ it.each(CONTRACT_NAMES)("explains every error that %s can answer to people", (co
   const codes = readContract(contract).components.schemas.Problem.properties.code.enum;
 
   expect(codes.filter((code) => !technical.test(code) && !(code in known))).toEqual([]);
+});
+
+it.each([
+  [null, "Please wait a minute."],
+  [44, "Please wait a minute."],
+  [841, "Please wait 15 minutes."],
+])("says how long to wait after a Retry-After of %s", async (retryAfter, sentence) => {
+  setLanguage("en");
+  await loadErrorMessages();
+
+  expect(describeError(Object.assign(new Error(), { code: "too-many-requests", retryAfter }))).toContain(sentence);
 });
 
 // The type checker does not see the keys that pages pass to `text.find`.
