@@ -8,6 +8,8 @@ user-service:
     replicas: 1
     warmUpSeconds: 0
     resources: {requests: {cpu: 50m}}
+    # Ten minutes, because the pods wait for a database whose image is still being pulled.
+    probes: &patient {startup: {failureThreshold: 600}}
   env: {DAO_SESSIONS_SECURE_COOKIE: "false"}
 proposal-service: *one
 voting-service: *one
@@ -15,6 +17,7 @@ notification-service: *one
 media-service:
   replicas: 1
   warmUpSeconds: 0
+  probes: *patient
   # One picture at a time needs less memory.
   env: {DAO_MEDIA_DECODERS_PROCESSES: "1"}
   resources: {requests: {cpu: 50m, memory: 1280Mi}, limits: {memory: 1280Mi}}

@@ -133,7 +133,7 @@ spec:
             timeoutSeconds: 2
           startupProbe:
             httpGet: {path: /q/health/started, port: management}
-            failureThreshold: 180
+            failureThreshold: 600
             periodSeconds: 1
             timeoutSeconds: 2
           lifecycle:

@@ -146,7 +146,7 @@ spec:
             - {name: management, containerPort: 9000}
           env:
             - {name: DAO_LOG_JSON, value: "true"}
-            - {name: DAO_WARM_UP_TIME, value: "15s"}
+            - {name: DAO_WARM_UP_TIME, value: "4s"}
             - {name: DAO_SHUTDOWN_DELAY, value: "5s"}
             - {name: DAO_SHUTDOWN_TIMEOUT, value: "20s"}
             - {name: DAO_USER_SERVICE_URL, value: "http://dao-user-service:8080"}

@@ -153,7 +153,7 @@ probes:
 
 # -- For how many seconds a new pod reads from itself before it says that it is ready, so that its first callers meet
 # compiled code. 0: not at all
-warmUpSeconds: 15
+warmUpSeconds: 4
 
 shutdown:
   # -- How long a pod serves on as before after it was told to go: until no Service sends to it any more

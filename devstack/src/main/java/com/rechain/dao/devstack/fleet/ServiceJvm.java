@@ -19,6 +19,9 @@ final class ServiceJvm {
                     "-XX:+UseSerialGC",
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:+ExitOnOutOfMemoryError",
+                    // As in docker/java.options: the second compiler skips most code of the start.
+                    "-XX:Tier2InvokeNotifyFreqLog=14",
+                    "-XX:Tier2BackedgeNotifyFreqLog=18",
                     "-Djava.util.logging.manager=org.jboss.logmanager.LogManager",
                     "--add-opens=java.base/java.lang=ALL-UNNAMED",
                     // Silences warnings about third-party libraries.

@@ -41,7 +41,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
     private static final Duration AT_ONCE = Duration.ofSeconds(5);
     private static final Duration CALM = Duration.ofSeconds(10);
     private static final Duration TRAINING = Duration.ofMinutes(1);
-    private static final String WARM_UP = "15s";
+    private static final String WARM_UP = "4s";
 
     /** The figures of one service. */
     private record Figures(Target ready, Target rate, Target p99) {
