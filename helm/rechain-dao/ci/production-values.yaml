@@ -1,4 +1,5 @@
 # Any cluster, with managed MySQL, Redis and Kafka outside of it, the Prometheus operator, Grafana and prometheus-adapter.
+# requestsPerSecond keeps 70 % of a pod's one core busy; ./dao perf capacity --people N prints it.
 global:
   image: {registry: registry.example.org}
   priorityClassName: dao-serving
@@ -23,7 +24,8 @@ user-service:
     app: {secretName: dao-users-app}
     read: {secretName: dao-users-read}
     owner: {secretName: dao-users-owner}
-  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 150}
+  resources: {requests: {cpu: "1"}}
+  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 380}
 
 proposal-service:
   database:
@@ -32,7 +34,8 @@ proposal-service:
     app: {secretName: dao-proposals-app}
     read: {secretName: dao-proposals-read}
     owner: {secretName: dao-proposals-owner}
-  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 200, kafkaLag: 500}
+  resources: {requests: {cpu: "1"}}
+  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 250, kafkaLag: 500}
 
 voting-service:
   database:
@@ -41,7 +44,8 @@ voting-service:
     app: {secretName: dao-voting-app}
     read: {secretName: dao-voting-read}
     owner: {secretName: dao-voting-owner}
-  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 12, requestsPerSecond: 300, kafkaLag: 500, outboxAgeSeconds: 10}
+  resources: {requests: {cpu: "1"}}
+  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 12, requestsPerSecond: 210, kafkaLag: 500, outboxAgeSeconds: 10}
   podDisruptionBudget: {minAvailable: 2}
 
 notification-service:
@@ -51,7 +55,8 @@ notification-service:
     app: {secretName: dao-notifications-app}
     read: {secretName: dao-notifications-read}
     owner: {secretName: dao-notifications-owner}
-  autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 6, kafkaLag: 1000}
+  resources: {requests: {cpu: "1"}}
+  autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 6, requestsPerSecond: 40, kafkaLag: 1000}
 
 media-service:
   files: {s3: {bucket: dao-media, endpoint: "https://s3.example.org", pathStyle: true, secretName: dao-media-s3}}
@@ -65,7 +70,8 @@ media-service:
 
 gateway:
   trustedProxies: [10.0.0.0/8]
-  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 800}
+  resources: {requests: {cpu: "1"}}
+  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 1190}
   topologySpread: {whenUnsatisfiable: DoNotSchedule}
   networkPolicy:
     publicFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ingress-nginx}}}]

@@ -134,7 +134,7 @@ spec:
               cpu: "2"
               memory: 384Mi
             requests:
-              cpu: 250m
+              cpu: "1"
               memory: 384Mi
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
@@ -171,7 +171,7 @@ spec:
     - type: Pods
       pods:
         metric: {name: http_server_requests_per_second}
-        target: {type: AverageValue, averageValue: "800"}
+        target: {type: AverageValue, averageValue: "1190"}
   behavior:
     scaleDown:
       policies:

@@ -217,7 +217,7 @@ spec:
               cpu: "2"
               memory: 640Mi
             requests:
-              cpu: 250m
+              cpu: "1"
               memory: 640Mi
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
@@ -251,6 +251,10 @@ spec:
       resource:
         name: cpu
         target: {type: Utilization, averageUtilization: 70}
+    - type: Pods
+      pods:
+        metric: {name: http_server_requests_per_second}
+        target: {type: AverageValue, averageValue: "40"}
     - type: Pods
       pods:
         metric: {name: kafka_consumer_records_lag}

@@ -214,7 +214,7 @@ spec:
               cpu: "2"
               memory: 640Mi
             requests:
-              cpu: 250m
+              cpu: "1"
               memory: 640Mi
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
@@ -251,7 +251,7 @@ spec:
     - type: Pods
       pods:
         metric: {name: http_server_requests_per_second}
-        target: {type: AverageValue, averageValue: "150"}
+        target: {type: AverageValue, averageValue: "380"}
   behavior:
     scaleDown:
       policies:

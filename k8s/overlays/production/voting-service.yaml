@@ -202,7 +202,7 @@ spec:
               cpu: "2"
               memory: 640Mi
             requests:
-              cpu: 250m
+              cpu: "1"
               memory: 640Mi
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
@@ -239,7 +239,7 @@ spec:
     - type: Pods
       pods:
         metric: {name: http_server_requests_per_second}
-        target: {type: AverageValue, averageValue: "300"}
+        target: {type: AverageValue, averageValue: "210"}
     - type: Pods
       pods:
         metric: {name: kafka_consumer_records_lag}

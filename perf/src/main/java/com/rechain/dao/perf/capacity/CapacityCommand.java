@@ -8,7 +8,10 @@ import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.perf.workload.Workload;
 import com.rechain.dao.perf.workload.WorkloadSetup;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -16,16 +19,26 @@ import picocli.CommandLine.ParseResult;
 
 /**
  * {@code ./dao perf capacity --users N [--mix M] [--growth Gx]}: plans instances for a number of
- * users and names the next bottleneck, from measured demands. {@code --measure} measures the
- * demands again. {@code --check} predicts the knee of two instances from runs of one, and measures
- * it.
+ * users and names the next bottleneck, from measured demands. {@code --people N} does so from the
+ * cost of a visit. {@code --measure} measures the demands again. {@code --check} predicts the knee
+ * of two instances from runs of one, and measures it.
  */
 @Command(name = "capacity", description = "Plans instances for a number of users.")
 public final class CapacityCommand implements PerfCommand {
     private static final double ALLOWED_ERROR = 0.2;
+    private static final long MILLION = 1_000_000;
 
     @Option(names = "--users", converter = PositiveNumber.class)
     double users;
+
+    @Option(
+            names = "--people",
+            description = "Plans pods and the thresholds of autoscalers for people with a browser.",
+            converter = PositiveNumber.class)
+    double people;
+
+    @Option(names = "--cost", description = "The cost of a visit, for --people.")
+    Path cost = Path.of(VisitCost.SHIPPED);
 
     @Option(names = "--mix", paramLabel = "default|reading|voting", converter = Mix.class)
     RequestMix mix = RequestMix.DEFAULT;
@@ -45,8 +58,14 @@ public final class CapacityCommand implements PerfCommand {
     @Override
     public void validate(ParseResult parsed) {
         CommandLines.requireAlone(parsed, "--measure", "--check");
-        if (!measure && !check && users < 1) {
-            throw new UsageException("capacity needs --users N.");
+        if (!measure && !check && users < 1 && people < 1) {
+            throw new UsageException("capacity needs --people N or --users N.");
+        }
+        for (String other : people > 0 ? List.of("--users", "--mix") : List.of("--cost")) {
+            if (parsed.hasMatchedOption(other)) {
+                throw new UsageException(
+                        other + (people > 0 ? " does not go with --people." : " needs --people."));
+            }
         }
     }
 
@@ -61,12 +80,31 @@ public final class CapacityCommand implements PerfCommand {
         if (check) {
             return check(root);
         }
+        if (people > 0) {
+            System.out.print(planVisits(VisitCost.read(root.resolve(cost))));
+            return 0;
+        }
         ServiceDemands demands = ServiceDemands.read(root.resolve(ServiceDemands.FILE));
         printPlan(demands, (long) users);
         if (growth != 1) {
             printPlan(demands, Math.round(users * growth));
         }
         return 0;
+    }
+
+    /** The plans for the people, after their growth, and for a million. */
+    String planVisits(VisitCost visit) {
+        return LongStream.of((long) people, Math.round(people * growth), MILLION)
+                .distinct()
+                .mapToObj(count ->
+                        PlanText.of(visit, CapacityPlan.of(visit, count, (int) databaseCores)))
+                .collect(
+                        Collectors.joining(
+                                "\n",
+                                "A calculation from the cost of a visit, measured with "
+                                        + visit.measuredOn()
+                                        + ".\n\n",
+                                ""));
     }
 
     private void printPlan(ServiceDemands demands, long count) {

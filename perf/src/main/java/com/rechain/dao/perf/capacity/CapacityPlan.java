@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The instances that a number of users needs. Throughput follows from Little's law with think time,
@@ -21,6 +22,12 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
     static final double TARGET = 0.7;
 
     private static final double MICROS = 1e6;
+
+    /** The share of people who watch a vote live. */
+    private static final double WATCHING = 0.2;
+
+    /** The default of {@code DAO_STREAMS_MAX}. */
+    private static final int STREAMS_OF_A_POD = 5_000;
 
     /**
      * One kind of process.
@@ -40,17 +47,51 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
      * @param databaseCores processors of the primary's machine, and of the replica's
      */
     static CapacityPlan of(ServiceDemands demands, RequestMix mix, long users, int databaseCores) {
-        double perSecond = users / RequestMix.THINK_SECONDS;
-        Map<String, Double> held = demands.heldMillis(mix);
+        return of(
+                users,
+                users / RequestMix.THINK_SECONDS,
+                demands.cpuMicros(mix),
+                demands.heldMillis(mix),
+                databaseCores,
+                Map.of());
+    }
+
+    /** The plan for people with a browser. Its requests are pages. */
+    static CapacityPlan of(VisitCost cost, long people, int databaseCores) {
+        int forStreams = (int) Math.ceil(people * WATCHING / (STREAMS_OF_A_POD * TARGET));
+        return of(
+                people,
+                (double) people / VisitCost.PAUSE.toSeconds(),
+                new TreeMap<>(cost.cpuMicros()),
+                cost.heldMillis(),
+                databaseCores,
+                Map.of(
+                        ServiceName.GATEWAY.text(),
+                        forStreams,
+                        ServiceName.VOTING_SERVICE.text(),
+                        forStreams));
+    }
+
+    /**
+     * @param fewest instances that a service needs for other reasons than CPU
+     */
+    private static CapacityPlan of(
+            long users,
+            double perSecond,
+            Map<String, Double> cpuMicros,
+            Map<String, Double> held,
+            int databaseCores,
+            Map<String, Integer> fewest) {
         List<Station> stations = new ArrayList<>();
         double response = 0;
-        for (Map.Entry<String, Double> demand : demands.cpuMicros(mix).entrySet()) {
+        for (Map.Entry<String, Double> demand : cpuMicros.entrySet()) {
             Station station =
                     station(
                             demand.getKey(),
                             perSecond * demand.getValue() / MICROS,
                             perSecond * held.getOrDefault(demand.getKey(), 0.0) / 1e3,
-                            databaseCores);
+                            databaseCores,
+                            fewest.getOrDefault(demand.getKey(), 1));
             stations.add(station);
             double wait = new ErlangC(station.processors(), station.cores()).meanWait();
             response += demand.getValue() / 1e3 * (1 + wait);
@@ -60,15 +101,25 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
 
     /** How many users the next bottleneck can serve at the target utilisation. */
     long usersUntilNextBottleneck() {
-        return Math.round(users * TARGET / Math.max(1e-9, nextBottleneck().utilisation()));
+        return usersUntil(nextBottleneck());
+    }
+
+    /** How many users a server can serve at the target utilisation. */
+    long usersUntil(Station server) {
+        return Math.round(users * TARGET / Math.max(1e-9, server.utilisation()));
     }
 
     /** The busiest server that cannot be scaled out like a service. */
     Station nextBottleneck() {
+        return servers().getFirst();
+    }
+
+    /** The servers that cannot be scaled out like a service, the busiest first. */
+    List<Station> servers() {
         return stations.stream()
                 .filter(station -> !ServiceName.texts().contains(station.name()))
-                .max(Comparator.comparingDouble(Station::utilisation))
-                .orElseThrow();
+                .sorted(Comparator.comparingDouble(Station::utilisation).reversed())
+                .toList();
     }
 
     /**
@@ -97,13 +148,14 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
                 .sum();
     }
 
-    private static Station station(String name, double cores, double busy, int databaseCores) {
+    private static Station station(
+            String name, double cores, double busy, int databaseCores, int fewest) {
         if (!ServiceName.texts().contains(name)) {
             boolean isDatabase = name.equals("primary") || name.equals("replica");
             // Redis uses one core only; the broker gets one here.
             return new Station(name, cores, 1, isDatabase ? databaseCores : 1, 0);
         }
-        int instances = Math.max(1, (int) Math.ceil(cores / TARGET));
+        int instances = Math.max(fewest, (int) Math.ceil(cores / TARGET));
         int connections = name.equals("gateway") ? 0 : pool(busy / instances);
         return new Station(name, cores, instances, instances, connections);
     }

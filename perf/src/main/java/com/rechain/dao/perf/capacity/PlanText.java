@@ -43,6 +43,47 @@ final class PlanText {
         return text.toString();
     }
 
+    /** The plan for people with a browser, and the thresholds for the chart. */
+    static String of(VisitCost cost, CapacityPlan plan) {
+        StringBuilder text = new StringBuilder();
+        line(text, "%,d people open %,.0f pages a second", plan.users(), plan.perSecond());
+        line(
+                text,
+                "| service | requests a second | cores busy | pods of one core | autoscaling.requestsPerSecond |");
+        line(text, "|---|---|---|---|---|");
+        for (CapacityPlan.Station station : plan.stations()) {
+            String name = station.name();
+            if (cost.requests().containsKey(name)) {
+                line(
+                        text,
+                        "| %s | %,.0f | %.2f | %d | %d |",
+                        name,
+                        plan.perSecond() * cost.requests().get(name),
+                        station.cores(),
+                        station.instances(),
+                        cost.threshold(name));
+            }
+        }
+        line(text, "%n| server | cores busy | of | enough for people |");
+        line(text, "|---|---|---|---|");
+        for (CapacityPlan.Station server : plan.servers()) {
+            line(
+                    text,
+                    "| %s | %.2f | %d | %,d |",
+                    server.name(),
+                    server.cores(),
+                    server.processors(),
+                    plan.usersUntil(server));
+        }
+        line(
+                text,
+                "%nFirst to give way: %s, with all services on it. %d database connections, %d partitions a topic.",
+                plan.nextBottleneck().name(),
+                plan.connections(),
+                plan.partitions());
+        return text.toString();
+    }
+
     static String of(ServiceDemands demands) {
         StringBuilder text = new StringBuilder();
         line(text, "| request | station | CPU, us | connection busy, ms |");

@@ -1,11 +1,7 @@
 package com.rechain.dao.perf.capacity;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rechain.dao.perf.cli.UsageException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,33 +22,15 @@ record ServiceDemands(
         Map<String, Double> residentBytes) {
     static final String FILE = "perf/capacity/demands.json";
 
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-                    .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-                    .build();
-
     /**
      * @throws UsageException when the file is missing or incomplete
      */
     static ServiceDemands read(Path file) {
-        if (!Files.isRegularFile(file)) {
-            throw new UsageException(
-                    "%s is missing: ./dao perf capacity --measure creates it.".formatted(file));
-        }
-        try {
-            return JSON.readValue(file.toFile(), ServiceDemands.class);
-        } catch (IOException _) {
-            throw new UsageException(
-                    "%s is incomplete or damaged: ./dao perf capacity --measure creates it again."
-                            .formatted(file));
-        }
+        return DemandFiles.read(file, ServiceDemands.class, "./dao perf capacity --measure");
     }
 
     void write(Path file) throws IOException {
-        Files.createDirectories(file.toAbsolutePath().getParent());
-        JSON.writeValue(file.toFile(), this);
+        DemandFiles.write(file, this);
     }
 
     /** CPU time of an average request of the mix, by process, in microseconds. */

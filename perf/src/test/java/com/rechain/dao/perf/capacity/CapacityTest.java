@@ -93,7 +93,10 @@ class CapacityTest {
                 "--users -5",
                 "--users 5000 --mix odd",
                 "--users 5000 --growth x",
-                "--people 5",
+                "--persons 5",
+                "--people 5 --users 5",
+                "--people 5 --mix voting",
+                "--users 5 --cost file",
                 "--measure --users 5",
                 "--check --measure"
             })

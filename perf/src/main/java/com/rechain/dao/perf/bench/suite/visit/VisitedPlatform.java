@@ -3,16 +3,19 @@ package com.rechain.dao.perf.bench.suite.visit;
 import com.rechain.dao.perf.bench.suite.visit.RouteCosts.Cost;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.capacity.VisitCost;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.measure.CpuTime;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -108,7 +111,7 @@ final class VisitedPlatform {
 
     /** One round with all people. */
     Round everyone() {
-        return visits("everyone", Visitors.PEOPLE, Visits.PAUSE);
+        return visits("everyone", Visitors.PEOPLE, VisitCost.PAUSE);
     }
 
     /** The minute in which all people follow the mail about a new vote. */
@@ -129,6 +132,14 @@ final class VisitedPlatform {
                                     EVENING,
                                     n -> visits.fromMail(n, visitors.everyone(), vote)));
         }
+    }
+
+    /** What a page costs each process with so many people; empty if requests failed. */
+    Optional<VisitCost> cost(int crowd) throws IOException, InterruptedException {
+        visitors.signedIn(platform.anonymous(), crowd);
+        PageCosts costs = new PageCosts(platform);
+        Round round = visits("cost of a page", crowd, VisitCost.PAUSE);
+        return round.errors().isEmpty() ? Optional.of(costs.of(round, crowd)) : Optional.empty();
     }
 
     /** The cost of each route. */

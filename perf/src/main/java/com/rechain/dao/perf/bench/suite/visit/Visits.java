@@ -1,9 +1,9 @@
 package com.rechain.dao.perf.bench.suite.visit;
 
 import com.rechain.dao.perf.bench.suite.visit.VisitScript.Line;
+import com.rechain.dao.perf.capacity.VisitCost;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -16,8 +16,6 @@ import org.HdrHistogram.Histogram;
 
 /** Lets people open pages, and times each from its first request to its last response. */
 final class Visits {
-    /** Each person opens a page this often. */
-    static final Duration PAUSE = Duration.ofSeconds(30);
 
     static final List<String> PAGES = List.of("start", "space", "proposal", "result");
 
@@ -41,7 +39,7 @@ final class Visits {
 
     /** The pages that so many people open in a second. */
     static double rate(int people) {
-        return (double) people / PAUSE.toSeconds();
+        return (double) people / VisitCost.PAUSE.toSeconds();
     }
 
     /** Forgets the times and the errors. */

@@ -7,6 +7,7 @@ import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.FigureCollector;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.capacity.VisitCost;
 import com.rechain.dao.perf.peer.MissingToolException;
 import com.rechain.dao.perf.peer.ReleasedBuild;
 import java.util.Collection;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
@@ -106,6 +108,11 @@ public final class VisitsBenchmark implements Benchmark {
                         .toString();
         System.out.print(table);
         figures.note("µs of CPU for a request:\n\n" + table);
+        Optional<VisitCost> cost = platform.cost(bearable);
+        if (cost.isPresent()) {
+            cost.get().write(trial.root().resolve(VisitCost.MEASURED));
+            figures.note("for ./dao perf capacity --cost: " + VisitCost.MEASURED);
+        }
         // Last, because they may overload the machine.
         EVERYONE.add(figures, platform.everyone());
         EVENING.add(figures, platform.evening());

@@ -1,0 +1,75 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.perf.bench.result.MachineFacts;
+import com.rechain.dao.perf.capacity.VisitCost;
+import com.rechain.dao.perf.measure.PrometheusMetrics;
+import com.rechain.dao.perf.observe.ObservationWindow;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.services.ServiceName;
+import java.io.IOException;
+import java.net.URI;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Divides what each process has done during a round by its pages. */
+final class PageCosts {
+
+    /** media-service has no part in visits. */
+    private static final List<ServiceName> SERVICES =
+            Stream.of(ServiceName.values())
+                    .filter(service -> service != ServiceName.MEDIA_SERVICE)
+                    .toList();
+
+    private final TemporaryPlatform platform;
+    private final Map<ServiceName, PrometheusMetrics> before;
+
+    /** Call it before the round. */
+    PageCosts(TemporaryPlatform platform) throws IOException, InterruptedException {
+        this.platform = platform;
+        before = metrics();
+    }
+
+    VisitCost of(VisitedPlatform.Round round, int people) throws IOException, InterruptedException {
+        Map<ServiceName, PrometheusMetrics> after = metrics();
+        double pages = (double) round.load().result().sent();
+        Map<String, Double> cpu = new TreeMap<>();
+        for (String station : ObservationWindow.STATIONS) {
+            round.cpu()
+                    .nanos()
+                    .forEach((process, nanos) -> {
+                        if (process.contains(station)) {
+                            cpu.put(station, Math.rint(nanos / 1e3 / pages));
+                        }
+                    });
+        }
+        return new VisitCost(
+                "%d people on %s".formatted(people, MachineFacts.here()),
+                cpu,
+                growth(after, "http_server_requests_seconds_count", 1 / pages),
+                growth(after, "dao_database_query_seconds_sum", 1e3 / pages));
+    }
+
+    private Map<String, Double> growth(
+            Map<ServiceName, PrometheusMetrics> after, String name, double factor) {
+        Map<String, Double> growth = new TreeMap<>();
+        after.forEach((service, now) -> {
+            double added = now.sum(name) - Objects.requireNonNull(before.get(service)).sum(name);
+            growth.put(service.text(), Math.rint(1e3 * added * factor) / 1e3);
+        });
+        return growth;
+    }
+
+    private Map<ServiceName, PrometheusMetrics> metrics() throws IOException, InterruptedException {
+        Map<ServiceName, PrometheusMetrics> all = new EnumMap<>(ServiceName.class);
+        for (ServiceName service : SERVICES) {
+            all.put(
+                    service,
+                    PrometheusMetrics.of(URI.create(platform.instance(service).managementUrl())));
+        }
+        return all;
+    }
+}

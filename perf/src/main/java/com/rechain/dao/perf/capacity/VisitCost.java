@@ -1,0 +1,51 @@
+package com.rechain.dao.perf.capacity;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * What one page of a visit costs, with its share of votes, comments and streams. The row {@code
+ * visits} of the bench measures it.
+ *
+ * @param measuredOn the machine and the number of people
+ * @param cpuMicros CPU time by kind of process
+ * @param requests by service, as its autoscaler counts them
+ * @param heldMillis time that a database connection is busy, by service
+ */
+public record VisitCost(
+        String measuredOn,
+        Map<String, Double> cpuMicros,
+        Map<String, Double> requests,
+        Map<String, Double> heldMillis) {
+
+    /** The cost from which the thresholds in the chart's production-values.yaml follow. */
+    static final String SHIPPED = "perf/visits/cost.json";
+
+    /** Where the bench puts what it has measured last. */
+    public static final String MEASURED = "perf/results/visit-cost.json";
+
+    /** Each person opens a page this often. */
+    public static final Duration PAUSE = Duration.ofSeconds(30);
+
+    /**
+     * @throws UsageException when the file is missing or incomplete
+     */
+    static VisitCost read(Path file) {
+        return DemandFiles.read(file, VisitCost.class, "./dao bench visits");
+    }
+
+    public void write(Path file) throws IOException {
+        DemandFiles.write(file, this);
+    }
+
+    /**
+     * The requests a second at which a pod with one core is as busy as planned, rounded down to
+     * tens.
+     */
+    long threshold(String service) {
+        double micros = cpuMicros.getOrDefault(service, 0.0) / requests.getOrDefault(service, 0.0);
+        return (long) (CapacityPlan.TARGET * 1e6 / micros / 10) * 10;
+    }
+}
