@@ -65,6 +65,7 @@ class BackupIT {
         apply(restoreJob("/backups/" + saved.group(1)).toString());
         assertThat(log("restore")).contains("Restored");
         scale(services, 1);
+        release.deploy(Release.VERSION, "--force-conflicts");
         release.awaitSettled();
 
         Waiting.until(
