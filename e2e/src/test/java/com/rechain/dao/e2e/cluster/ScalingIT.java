@@ -7,6 +7,7 @@ import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.perf.load.LoadResult;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -27,8 +28,11 @@ class ScalingIT {
     @BeforeAll
     static void enableAutoscaling() {
         PrometheusAdapter.useRulesOfThisRepository();
+        RELEASE.awaitSettled();
+        List<String> before = pods();
         RELEASE.deploy(
                 Release.VERSION, "-f", "e2e/src/test/resources/cluster/autoscaling-values.yaml");
+        assertThat(pods()).as("the pods that ran before autoscaling").containsAll(before);
         Awaitility.await()
                 .atMost(NOTICED)
                 .ignoreExceptions()
@@ -83,6 +87,21 @@ class ScalingIT {
                 .until(
                         () -> PrometheusAdapter.podMetric(RELEASE, "kafka_consumer_records_lag"),
                         n -> n >= 4);
+    }
+
+    /** The pods that are not being stopped. */
+    private static List<String> pods() {
+        String label = "app.kubernetes.io/name=" + SCALED;
+        List<String> names =
+                Cluster.get("pods", "-n", RELEASE.namespace(), "-l", label)
+                        .path("items")
+                        .valueStream()
+                        .map(pod -> pod.path("metadata"))
+                        .filter(pod -> !pod.has("deletionTimestamp"))
+                        .map(pod -> pod.path("name").asText())
+                        .toList();
+        assertThat(names).hasSizeGreaterThanOrEqualTo(2);
+        return names;
     }
 
     private static void awaitReady(int pods) {
