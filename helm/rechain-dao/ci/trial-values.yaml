@@ -8,7 +8,7 @@ user-service:
     replicas: 1
     warmUpSeconds: 0
     resources: {requests: {cpu: 50m}}
-    # Ten minutes, because the pods wait for a database whose image is still being pulled.
+    # The probe must not end a slow first start. A service that finds no database gives up by itself after three minutes.
     probes: &patient {startup: {failureThreshold: 600}}
   env: {DAO_SESSIONS_SECURE_COOKIE: "false"}
 proposal-service: *one
