@@ -106,7 +106,7 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
     /** The ids of all drafts of {@code authorId}. */
     public List<UUID> draftsOf(UUID authorId) {
         List<?> ids =
-                entities.createNativeQuery(DRAFTS, byte[].class)
+                entities.createNativeQuery(DRAFTS)
                         .setParameter("author", Ids.toBytes(authorId))
                         .getResultList();
         return ids.stream().map(byte[].class::cast).map(Ids::fromBytes).toList();

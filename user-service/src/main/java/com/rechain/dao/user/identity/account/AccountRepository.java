@@ -27,11 +27,9 @@ class AccountRepository implements PanacheRepositoryBase<Account, UUID> {
                 .isEmpty();
     }
 
+    /** With {@code byte[]} as the result class, Hibernate would cache a new plan at every call. */
     private List<?> rows(String sql, UUID id) {
-        return getEntityManager()
-                .createNativeQuery(sql, byte[].class)
-                .setParameter("id", id)
-                .getResultList();
+        return getEntityManager().createNativeQuery(sql).setParameter("id", id).getResultList();
     }
 
     /** Those of {@code handles} that belong to accounts. Loads no entity. */

@@ -21,11 +21,11 @@ class SessionRepository implements PanacheRepositoryBase<Session, UUID> {
     Optional<Session> lock(UUID id) {
         List<?> found =
                 entities.createNativeQuery(
-                                "SELECT id FROM session WHERE id = :id FOR UPDATE", byte[].class)
+                                "SELECT s.* FROM session s WHERE s.id = :id FOR UPDATE",
+                                Session.class)
                         .setParameter("id", id)
                         .getResultList();
-        // Loaded after locking, so that it shows the latest commit.
-        return found.isEmpty() ? Optional.empty() : findByIdOptional(id);
+        return found.stream().map(Session.class::cast).findFirst();
     }
 
     Optional<RefreshToken> token(RefreshSecret secret) {

@@ -5,6 +5,8 @@ import com.rechain.dao.platform.paging.Cursor;
 import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.security.session.EndedSessions;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.identity.session.RefreshDecision.Rotate;
 import com.rechain.dao.user.identity.session.RefreshDecision.RotateAgain;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public class SessionService implements AccountClosingStep {
 
     private final SessionRepository sessions;
+    private final AccountService accounts;
     private final RecentlyEndedSessions recentlyEnded;
     private final EndedSessions ended;
     private final TransactionSynchronizationRegistry transactions;
@@ -44,6 +47,7 @@ public class SessionService implements AccountClosingStep {
 
     SessionService(
             SessionRepository sessions,
+            AccountService accounts,
             RecentlyEndedSessions recentlyEnded,
             EndedSessions ended,
             TransactionSynchronizationRegistry transactions,
@@ -52,6 +56,7 @@ public class SessionService implements AccountClosingStep {
             SecurityLog log,
             Clock clock) {
         this.sessions = sessions;
+        this.accounts = accounts;
         this.recentlyEnded = recentlyEnded;
         this.ended = ended;
         this.transactions = transactions;
@@ -183,10 +188,14 @@ public class SessionService implements AccountClosingStep {
     }
 
     private RefreshOutcome rotate(Session session, Client client, Instant now) {
+        AccountView account = accounts.findActive(session.accountId()).orElse(null);
+        if (account == null) {
+            return new Refused();
+        }
         // All of them: a token whose response was lost must not stay valid beside the next one.
         sessions.rotateAll(session, now);
         session.rotate(client, now, config);
-        return new Refreshed(issue(session, now));
+        return new Refreshed(issue(session, now), account);
     }
 
     private RefreshOutcome stolen(Session session, Instant now) {

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.auth.Caller;
 import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.session.EndReason;
 import com.rechain.dao.user.identity.session.OpenedSession;
 import com.rechain.dao.user.identity.session.RefreshOutcome;
@@ -43,19 +43,16 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 public class SessionTokenResource {
     private final SessionService sessions;
-    private final AccountService accounts;
     private final SignedInResponses responses;
     private final RefreshCookie cookie;
     private final CurrentCaller caller;
 
     SessionTokenResource(
             SessionService sessions,
-            AccountService accounts,
             SignedInResponses responses,
             RefreshCookie cookie,
             CurrentCaller caller) {
         this.sessions = sessions;
-        this.accounts = accounts;
         this.responses = responses;
         this.cookie = cookie;
         this.caller = caller;
@@ -90,7 +87,8 @@ public class SessionTokenResource {
                         .map(secret -> sessions.refresh(secret, Client.of(http)))
                         .orElseGet(Refused::new);
         return switch (outcome) {
-            case Refreshed(OpenedSession session) -> refreshed(session);
+            case Refreshed(OpenedSession session, AccountView account) ->
+                    responses.withTokens(session, account);
             case Refused() -> refused();
         };
     }
@@ -135,12 +133,6 @@ public class SessionTokenResource {
     public Response logoutEverywhere() {
         sessions.endAll(caller.require().userId(), null, EndReason.REVOKED_BY_HOLDER);
         return Response.noContent().cookie(cookie.none()).build();
-    }
-
-    private Response refreshed(OpenedSession session) {
-        return accounts.findActive(session.accountId())
-                .map(account -> responses.withTokens(session, account))
-                .orElseGet(this::refused);
     }
 
     private Response refused() {
