@@ -94,7 +94,9 @@ public class ElectorateFreezer {
     }
 
     private void freeze(Lease lease, Box box) {
-        clear(lease);
+        if (lease.attempts() > 1) {
+            clear(lease);
+        }
         VoteScale scale =
                 source.scale(
                         lease,
