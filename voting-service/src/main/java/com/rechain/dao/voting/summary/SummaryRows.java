@@ -28,7 +28,7 @@ final class SummaryRows {
                 box.state, box.outcome, box.ends_at, box.delegated,
                 COALESCE(electorate.total_weight, 0), COALESCE(electorate.voters, 0), ballot.revision
             FROM box STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
-            LEFT JOIN ballot ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
+            LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
             WHERE box.proposal_id IN \
             """;
     private static final String RESULTS =

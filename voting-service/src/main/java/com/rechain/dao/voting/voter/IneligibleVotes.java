@@ -33,7 +33,7 @@ public class IneligibleVotes {
             SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at, entry.voter_id
             FROM box FORCE INDEX (ix_box_state_space_ends_at)
             LEFT JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
-            LEFT JOIN ballot ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
+            LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
             WHERE box.state = 'OPEN' AND box.ends_at > ? AND ballot.voter_id IS NULL
                 AND (entry.voter_id IS NULL OR entry.own_weight + entry.received_weight = entry.overridden_weight)
                 AND box.space_id IN \

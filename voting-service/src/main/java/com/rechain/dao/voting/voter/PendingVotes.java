@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class PendingVotes {
+    // Without its hint, MariaDB reads all ballots of the person for each open vote.
     private static final String OPEN =
             """
             SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
@@ -36,7 +37,7 @@ public class PendingVotes {
             FROM box FORCE INDEX (ix_box_state_space_ends_at)
                 STRAIGHT_JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
                 STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
-            LEFT JOIN ballot ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
+            LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
             WHERE box.state = 'OPEN' AND box.ends_at >= ?
                 AND (box.ends_at > ? OR box.space_id > ? OR (box.space_id = ? AND box.proposal_id > ?))
                 AND box.space_id IN \

@@ -46,6 +46,9 @@ class MyVotesIT {
     private static final String OTHER_VOTE =
             "INSERT INTO box (proposal_id, space_id, choices, rules, rules_hash, starts_at, ends_at, state, published_at) VALUES (?, ?, '', '', '', ?, ?, 'OPEN', ?)";
 
+    private static final String OTHER_BALLOT =
+            "INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, ballot_hash, cast_at) VALUES (?, ?, 1, '1', 1, '', ?)";
+
     FakeUserService users;
     @Inject Primary primary;
 
@@ -123,7 +126,7 @@ class MyVotesIT {
             named = "dao.backing",
             matches = "vitess",
             disabledReason = "it does not count the rows of a session")
-    void theOpenVotesOfOtherSpacesAreNotRead() {
+    void theOpenVotesOfOtherSpacesAndMyEarlierBallotsAreNotRead() {
         FakeSpace space = users.aSpace();
         VoterClient voter = VoterClient.of(space.aMember(1));
         Proposal mine = votes.open(Proposal.running(space.id()));
@@ -141,6 +144,11 @@ class MyVotesIT {
                                             mine.startsAt(),
                                             mine.endsAt().minusSeconds(1),
                                             mine.startsAt())
+                                    .update(connection);
+                        }
+                        for (int i = 0; i < 25; i++) {
+                            Sql.of(OTHER_BALLOT)
+                                    .with(Ids.next(), voter.userId(), mine.startsAt())
                                     .update(connection);
                         }
                         long before = rowsRead(connection);
