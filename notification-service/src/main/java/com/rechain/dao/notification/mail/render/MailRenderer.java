@@ -33,7 +33,8 @@ class MailRenderer {
         this.button = ButtonColors.of(brand.color().orElse(DEFAULT_COLOR));
     }
 
-    RenderedMail write(
+    /** One mail at a time, so that a batch leaves the other processors to requests. */
+    synchronized RenderedMail write(
             String address,
             Language language,
             MailContent content,

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -38,6 +39,13 @@ class MailDispatch {
 
     /** With more, an urgent mail would wait behind them, and their texts would grow old. */
     private static final int CLAIMED_PER_CONNECTION = 10;
+
+    /**
+     * Virtual threads are not preempted, so every request would wait behind a whole batch of mails.
+     * The batch limits the number of threads.
+     */
+    private static final ThreadFactory THREADS =
+            Thread.ofPlatform().daemon().name("mail-", 0).factory();
 
     private final MailQueue queue;
     private final MailComposer composer;
@@ -75,7 +83,7 @@ class MailDispatch {
         long nextClaim = System.nanoTime();
         boolean warned = false;
         int open = 0;
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads = Executors.newCachedThreadPool(THREADS)) {
             do {
                 if (open <= batch / 2 && System.nanoTime() - nextClaim >= 0) {
                     int pausesBefore = pauses.get();
