@@ -8,7 +8,8 @@ user-service:
     replicas: 1
     warmUpSeconds: 0
     resources: {requests: {cpu: 50m}}
-    # The probe must not end a slow first start. A service that finds no database gives up by itself after three minutes.
+    # A first start may wait ten minutes for the image of MySQL.
+    extraEnv: &retries [{name: DAO_MIGRATION_CONNECT_RETRIES, value: "200"}]
     probes: &patient {startup: {failureThreshold: 600}}
   env: {DAO_SESSIONS_SECURE_COOKIE: "false"}
 proposal-service: *one
@@ -17,8 +18,11 @@ notification-service: *one
 media-service:
   replicas: 1
   warmUpSeconds: 0
+  extraEnv: *retries
   probes: *patient
   # One picture at a time needs less memory.
   env: {DAO_MEDIA_DECODERS_PROCESSES: "1"}
   resources: {requests: {cpu: 50m, memory: 1280Mi}, limits: {memory: 1280Mi}}
-gateway: *one
+gateway:
+  <<: *one
+  extraEnv: []

@@ -105,6 +105,8 @@ spec:
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
             - {name: DAO_MEDIA_DECODERS_PROCESSES, value: "1"}
+            - name: DAO_MIGRATION_CONNECT_RETRIES
+              value: "200"
           livenessProbe:
             httpGet: {path: /q/health/live, port: management}
             failureThreshold: 3

@@ -129,6 +129,8 @@ spec:
             - {name: DAO_MAIL_PER_MINUTE, value: "600"}
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
+            - name: DAO_MIGRATION_CONNECT_RETRIES
+              value: "200"
           livenessProbe:
             httpGet: {path: /q/health/live, port: management}
             failureThreshold: 3

@@ -128,6 +128,8 @@ spec:
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
             - {name: DAO_LOGIN_BY_MAIL, value: "true"}
             - {name: DAO_SESSIONS_SECURE_COOKIE, value: "false"}
+            - name: DAO_MIGRATION_CONNECT_RETRIES
+              value: "200"
           livenessProbe:
             httpGet: {path: /q/health/live, port: management}
             failureThreshold: 3

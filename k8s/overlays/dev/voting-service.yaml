@@ -121,6 +121,8 @@ spec:
             - {name: DAO_PUBLIC_URL, value: "http://localhost:8080"}
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}
+            - name: DAO_MIGRATION_CONNECT_RETRIES
+              value: "200"
           livenessProbe:
             httpGet: {path: /q/health/live, port: management}
             failureThreshold: 3

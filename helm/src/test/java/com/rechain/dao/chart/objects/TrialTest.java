@@ -8,6 +8,7 @@ import com.rechain.dao.chart.render.Chart;
 import com.rechain.dao.chart.render.FakeApiServer;
 import com.rechain.dao.chart.render.Manifests;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The databases, Redis and Kafka of a trial release, and their generated passwords. */
@@ -37,6 +38,16 @@ class TrialTest {
         assertThat(trial.all("Deployment"))
                 .hasSize(8)
                 .allMatch(one -> one.at("/spec/replicas").asInt() == 1);
+    }
+
+    @Test
+    void servicesWaitTenMinutesForTheirDatabase() {
+        for (String subject : List.of("user", "proposal", "voting", "notification", "media")) {
+            String service = subject + "-service";
+            assertThat(trial.variable(service, "DAO_MIGRATION_CONNECT_RETRIES")).isEqualTo("200");
+            assertThat(trial.container(service).at("/startupProbe/failureThreshold").asInt())
+                    .isEqualTo(600);
+        }
     }
 
     @Test
