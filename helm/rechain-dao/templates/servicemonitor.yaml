@@ -22,5 +22,8 @@ spec:
     - port: management
       path: /q/metrics
       interval: {{ .interval }}
+      # The operator's label "service" displaces that of the gateway, which alerts and dashboards need.
+      metricRelabelings:
+        - {action: replace, sourceLabels: [exported_service], regex: (.+), targetLabel: service}
 {{- end }}
 {{- end }}

@@ -26,3 +26,6 @@ spec:
     - port: management
       path: /q/metrics
       interval: 15s
+      # The operator's label "service" displaces that of the gateway, which alerts and dashboards need.
+      metricRelabelings:
+        - {action: replace, sourceLabels: [exported_service], regex: (.+), targetLabel: service}

@@ -28,6 +28,16 @@ class MonitoringTest {
     }
 
     @Test
+    void theGatewaysMetricsKeepTheirOwnLabelService() {
+        JsonNode rule =
+                production.one("ServiceMonitor", "dao").at("/spec/endpoints/0/metricRelabelings/0");
+
+        assertThat(rule.at("/sourceLabels/0").asText()).isEqualTo("exported_service");
+        assertThat(rule.path("regex").asText()).isEqualTo("(.+)");
+        assertThat(rule.path("targetLabel").asText()).isEqualTo("service");
+    }
+
+    @Test
     void scrapesTheManagementPortOfAllServices() {
         JsonNode spec = production.one("ServiceMonitor", "dao").path("spec");
         JsonNode selector = spec.at("/selector/matchLabels");
