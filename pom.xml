@@ -55,6 +55,8 @@
         <dao.backing.complete>false</dao.backing.complete>
         <!-- A test that takes longer hangs. It fails then, and the log has what each thread was doing. -->
         <dao.test.timeout>10 m</dao.test.timeout>
+        <!-- The same for all integration tests of a module. -->
+        <dao.group.seconds>2400</dao.group.seconds>
         <!-- Warnings fail no build and take a quarter of the compiler's time. The profile "advice" shows them. -->
         <errorprone.options>-XepDisableAllWarnings</errorprone.options>
         <skipTests>false</skipTests>
@@ -454,7 +456,7 @@
                         <trimStackTrace>false</trimStackTrace>
                         <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary${dao.lane}.xml</summaryFile>
                         <!-- What hangs outside a test, for example a service that does not stop, ends here. -->
-                        <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
+                        <forkedProcessTimeoutInSeconds>${dao.group.seconds}</forkedProcessTimeoutInSeconds>
                         <systemPropertyVariables>
                             <java.util.logging.manager>${log.manager}</java.util.logging.manager>
                             <junit.jupiter.execution.timeout.default>${dao.test.timeout}</junit.jupiter.execution.timeout.default>

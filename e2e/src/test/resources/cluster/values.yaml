@@ -20,7 +20,8 @@ voting-service:
     DAO_BALLOTS_DEADLINE: PT5S
     DAO_CLOSING_GRACE: PT7S
   javaOpts: *quick
-  resources: *small
+  # No cache answers for it while the other services start.
+  resources: {requests: {cpu: 150m}}
 notification-service:
   javaOpts: *quick
   resources: *small

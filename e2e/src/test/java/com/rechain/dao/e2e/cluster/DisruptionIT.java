@@ -16,7 +16,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class DisruptionIT {
     private static final int RATE = 100;
     private static final int MIN_REQUESTS = 20_000;
-    private static final Duration WARM_UP = Duration.ofSeconds(20);
 
     private final Release release = Release.get();
 
@@ -79,9 +78,7 @@ class DisruptionIT {
 
     private static void assertNoRequestFails(String what, Runnable disruption) {
         Vote vote = Community.of(40).openVote(Duration.ofMinutes(30));
-        // Sends requests before the disruption too, so that the platform is warm.
-        LoadResult before = MixedLoad.on(vote, RATE, WARM_UP).join();
-        System.out.println(MixedLoad.line("before the " + what, before));
+        MixedLoad.warmUp(vote, RATE);
 
         LoadResult result = MixedLoad.during(vote, RATE, MIN_REQUESTS, disruption);
 

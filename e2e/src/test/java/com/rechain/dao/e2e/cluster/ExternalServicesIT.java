@@ -16,7 +16,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,7 @@ class ExternalServicesIT {
 
         ApiClient anyone = ApiClient.of(gateway());
         Waiting.until(() -> anyone.get("/health"), health -> health.status() == 200);
-        Vote vote = Community.of(2).openVote(Duration.ofSeconds(15));
+        Vote vote = Community.of(2).openVote(Community.SHORT);
         for (SignedIn member : vote.community().members()) {
             Reply receipt =
                     anyone.as(member.accessToken())

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.Picture;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,8 +23,6 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Prometheus scrapes the release, and its rules, alerts and dashboards work. */
 @Isolated("has the platform to itself")
@@ -30,11 +31,13 @@ class MonitoringIT {
     private static final Path DASHBOARDS = DaoRoot.path().resolve("observability/dashboards");
     private static final Path RULES = DaoRoot.path().resolve("observability/rules");
 
-    private final Release release = Release.get();
+    private static final String REPORT =
+            """
+            {"views": [{"page": "/", "largestPaint": 900, "interactionDelay": 40, "layoutShift": 0.01}],
+             "calls": [{"path": "/api/v1/proposals", "outcome": "LOST", "millis": 30}]}
+            """;
 
-    static Stream<Path> dashboards() throws IOException {
-        return Files.list(DASHBOARDS).filter(path -> path.toString().endsWith(".json")).sorted();
-    }
+    private final Release release = Release.get();
 
     @Test
     void everyPodIsScraped() {
@@ -58,17 +61,12 @@ class MonitoringIT {
                 .untilAsserted(() -> assertThat(healthyRules()).containsAll(shipped));
     }
 
-    @ParameterizedTest
-    @MethodSource("dashboards")
-    void everyQueryOfADashboardReturnsData(Path dashboard) throws IOException {
-        runSmallVote();
-        List<String> expressions =
-                Cluster.json(Files.readString(dashboard)).findValuesAsText("expr").stream()
-                        // The platform has no uploads yet.
-                        .filter(expression -> !expression.contains("endpoint=\"upload\""))
-                        .toList();
+    @Test
+    void everyQueryOfTheDashboardsReturnsData() throws IOException {
+        useEveryPart();
+        List<String> withoutData = queries();
 
-        assertThat(expressions).isNotEmpty();
+        assertThat(withoutData).hasSizeGreaterThan(100);
         Awaitility.await()
                 .atMost(SCRAPED)
                 .pollInterval(Duration.ofSeconds(3))
@@ -76,10 +74,12 @@ class MonitoringIT {
                 .untilAsserted(() -> {
                     // Rates need recent requests.
                     Platform.anyone().get("/api/v1/proposals?limit=5").orFail();
-                    assertThat(expressions)
-                            .filteredOn(
-                                    expression -> Prometheus.query(forAll(expression)).isEmpty())
-                            .isEmpty();
+                    Platform.anyone().get("/health").orFail();
+                    Platform.anyone()
+                            .post("/api/v1/browser-measurements", Cluster.json(REPORT))
+                            .orFail();
+                    withoutData.removeIf(query -> !Prometheus.query(query).isEmpty());
+                    assertThat(withoutData).isEmpty();
                 });
     }
 
@@ -101,19 +101,33 @@ class MonitoringIT {
     }
 
     /** Creates data for every metric, with a small vote from beginning to end. */
-    private static void runSmallVote() {
-        Vote vote = Community.of(3).openVote(Duration.ofSeconds(20));
+    private static void useEveryPart() {
+        Vote vote = Community.of(3).openVote(Community.SHORT);
         for (SignedIn member : vote.community().members()) {
             vote.cast(member, Vote.FOR).orFail();
         }
+        Picture.uploaded(vote.community()).bytes();
         vote.ballots();
         vote.tallyOf(3);
         vote.result();
     }
 
-    /** The expression of a dashboard for all applications. */
+    private static List<String> queries() throws IOException {
+        List<String> queries = new ArrayList<>();
+        try (DirectoryStream<Path> dashboards = Files.newDirectoryStream(DASHBOARDS, "*.json")) {
+            for (Path dashboard : dashboards) {
+                Cluster.json(Files.readString(dashboard))
+                        .findValuesAsText("expr")
+                        .forEach(expression -> queries.add(forAll(expression)));
+            }
+        }
+        return queries;
+    }
+
+    /** The expression of a dashboard for all applications, and with the series that are 0. */
     private static String forAll(String expression) {
         return expression
+                .replaceFirst(" > 0$", "")
                 .replace("$__rate_interval", "1m")
                 .replace("=\"$application\"", "=~\".+\"");
     }

@@ -32,7 +32,9 @@ class NodeLossIT {
                 kill.isPresent() && revive.isPresent(),
                 "DAO_CLUSTER_KILL_NODE and DAO_CLUSTER_REVIVE_NODE are not set");
         Release release = Release.get();
-        Vote vote = Community.of(40).openVote(Duration.ofMinutes(30));
+        Community community = Community.of(40);
+        MixedLoad.warmUp(community.openVote(Duration.ofMinutes(30)), RATE);
+        Vote vote = community.openVote(Duration.ofMinutes(30));
         String node = Cluster.nodes().getLast();
         try {
             CompletableFuture<LoadResult> load = MixedLoad.on(vote, RATE, AROUND_THE_LOSS);

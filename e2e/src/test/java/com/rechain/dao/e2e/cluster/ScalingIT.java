@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The autoscalers add and remove pods, with metrics from Prometheus and the shipped rules. */
 @Isolated("has the platform to itself")
 class ScalingIT {
-    private static final int RATE = 120;
+    private static final int RATE = 60;
     private static final Duration LOAD = Duration.ofSeconds(120);
     private static final Duration NOTICED = Duration.ofMinutes(3);
     private static final String SCALED = "proposal-service";
@@ -28,6 +28,8 @@ class ScalingIT {
     @BeforeAll
     static void enableAutoscaling() {
         PrometheusAdapter.useRulesOfThisRepository();
+        // An earlier test may have left other images.
+        RELEASE.deploy(Release.VERSION);
         RELEASE.awaitSettled();
         List<String> before = pods();
         RELEASE.deploy(
@@ -52,8 +54,9 @@ class ScalingIT {
     @Test
     void scalesUpAndDownWithTheRequestsWithoutFailures() {
         Vote vote = Community.of(20).openVote(Duration.ofMinutes(30));
+        MixedLoad.warmUp(vote, RATE);
         try (AutoscalerLog log = AutoscalerLog.of(RELEASE, SCALED)) {
-            CompletableFuture<LoadResult> load = MixedLoad.on(vote, RATE, LOAD);
+            CompletableFuture<LoadResult> load = MixedLoad.signedIn(vote, RATE, LOAD);
             awaitReady(4);
             LoadResult result = load.join();
             awaitReady(2);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -25,22 +26,37 @@ import java.util.function.Predicate;
  */
 public final class MixedLoad {
     private static final int ROUND = 10;
+    private static final int WARM_MILLIS = 500;
     private static final Duration PIECE = Duration.ofSeconds(10);
 
     private final Vote vote;
     private final int rate;
+    private final boolean signedIn;
+
+    /** Part of the idempotency keys, so that no load only repeats the ballots of an earlier one. */
+    private final UUID id = UUID.randomUUID();
+
     private long begun;
 
-    private MixedLoad(Vote vote, int rate) {
+    private MixedLoad(Vote vote, int rate, boolean signedIn) {
+        this.signedIn = signedIn;
         this.vote = vote;
         this.rate = rate;
     }
 
     /** Sends {@code rate} requests a second for {@code duration}, beginning now. */
     public static CompletableFuture<LoadResult> on(Vote vote, int rate, Duration duration) {
-        MixedLoad load = new MixedLoad(vote, rate);
+        return new MixedLoad(vote, rate, false).start(duration);
+    }
+
+    /** The same with lists of members, which the cache of the gateway does not answer. */
+    public static CompletableFuture<LoadResult> signedIn(Vote vote, int rate, Duration duration) {
+        return new MixedLoad(vote, rate, true).start(duration);
+    }
+
+    private CompletableFuture<LoadResult> start(Duration duration) {
         return CompletableFuture.supplyAsync(
-                () -> load.run(piece -> piece.took().compareTo(duration) >= 0),
+                () -> run(piece -> piece.took().compareTo(duration) >= 0),
                 Executors.newVirtualThreadPerTaskExecutor());
     }
 
@@ -49,7 +65,7 @@ public final class MixedLoad {
      * and at least {@code requests} have been sent.
      */
     public static LoadResult during(Vote vote, int rate, long requests, Runnable disruption) {
-        MixedLoad load = new MixedLoad(vote, rate);
+        MixedLoad load = new MixedLoad(vote, rate, false);
         try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
             Waiting.until(vote::tally, Reply::succeeded);
             Future<?> disrupting = thread.submit(disruption);
@@ -64,14 +80,34 @@ public final class MixedLoad {
         }
     }
 
+    /**
+     * Sends the load until the platform bears it with ease. An earlier test may have left cold
+     * pods.
+     */
+    public static void warmUp(Vote vote, int rate) {
+        MixedLoad load = new MixedLoad(vote, rate, false);
+        try (OpenLoop loop = generator()) {
+            Waiting.until(
+                    () -> load.piece(loop),
+                    piece -> piece.failed() == 0 && piece.millis(99) < WARM_MILLIS);
+        }
+    }
+
     private LoadResult run(Predicate<LoadResult> enough) {
-        try (OpenLoop loop = new OpenLoop(Platform.url())) {
+        try (OpenLoop loop = generator()) {
             LoadResult all = piece(loop);
             while (!enough.test(all)) {
                 all = all.plus(piece(loop));
             }
             return all;
         }
+    }
+
+    /** Failures count here, not microseconds, so it leaves the processors to the platform. */
+    private static OpenLoop generator() {
+        OpenLoop loop = new OpenLoop(Platform.url());
+        loop.relax();
+        return loop;
     }
 
     private LoadResult piece(OpenLoop loop) {
@@ -98,12 +134,20 @@ public final class MixedLoad {
         return switch ((int) (number % ROUND)) {
             case 0, 5 -> printingFailures("ballot", ballot(number));
             case 1 -> printingFailures("tally", PlannedRequest.get(vote.path() + "/tally"));
-            default -> printingFailures("list", PlannedRequest.get(lists()));
+            default -> printingFailures("list", list(number));
         };
     }
 
-    private String lists() {
-        return "/api/v1/proposals?spaceId=" + vote.community().spaceId();
+    private PlannedRequest list(long number) {
+        String path = "/api/v1/proposals?spaceId=" + vote.community().spaceId();
+        return signedIn
+                ? PlannedRequest.get(path, member(number).accessToken())
+                : PlannedRequest.get(path);
+    }
+
+    private SignedIn member(long number) {
+        List<SignedIn> members = vote.community().members();
+        return members.get((int) (number / ROUND % members.size()));
     }
 
     /**
@@ -120,8 +164,7 @@ public final class MixedLoad {
     }
 
     private PlannedRequest ballot(long number) {
-        List<SignedIn> voters = vote.community().members();
-        SignedIn voter = voters.get((int) (number / ROUND % voters.size()));
+        SignedIn voter = member(number);
         return new PlannedRequest(
                 "PUT",
                 vote.path() + "/ballot",
@@ -131,7 +174,7 @@ public final class MixedLoad {
                         "Content-Type",
                         "application/json",
                         "Idempotency-Key",
-                        vote.proposalId() + "-" + number),
+                        id + "-" + number),
                 "{\"choice\":" + (1 + number % 3) + "}");
     }
 }

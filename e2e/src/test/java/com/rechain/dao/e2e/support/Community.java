@@ -22,8 +22,10 @@ public record Community(UUID spaceId, SignedIn owner, List<SignedIn> members) {
 
     /**
      * The length of a vote whose end a test waits for. Enough for a few ballots on a busy machine.
+     * A cluster has twice as many cold processes.
      */
-    public static final Duration SHORT = Duration.ofSeconds(20);
+    public static final Duration SHORT =
+            Duration.ofSeconds("cluster".equals(System.getProperty("dao.platform")) ? 45 : 20);
 
     /** Rules under which a vote ends as soon as it is decided. */
     public static final Map<String, Object> UNTIL_DECIDED =
