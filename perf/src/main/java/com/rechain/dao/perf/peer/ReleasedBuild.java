@@ -1,30 +1,75 @@
 package com.rechain.dao.perf.peer;
 
+import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.services.ServiceName;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/** A checkout of the last release with its services built, as a peer of today's. */
-public final class ReleasedBuild {
+/**
+ * A checkout of the last release with its services built and trained, as a peer of today's.
+ *
+ * @param caches its own AOT caches, which today's devstack would look for under other names
+ */
+public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
     /** The commit of the release. */
     public static final String COMMIT = "18f8414d";
 
     private static final String FOLDER = "DAO_PERF_RELEASED";
 
-    private ReleasedBuild() {}
-
     /**
-     * The folder of the checkout.
+     * The checkout that the environment names.
      *
-     * @throws MissingToolException when there is none, or it is not built
+     * @throws MissingToolException when there is none, or it is not trained
      */
-    public static Path require() throws MissingToolException {
+    public static ReleasedBuild require() throws MissingToolException, IOException {
         String folder = System.getenv(FOLDER);
-        if (folder == null || Files.notExists(ServiceName.GATEWAY.jar(Path.of(folder)))) {
-            throw new MissingToolException(
-                    "%s names no built release (check out %s in another folder, and run ./dao up and ./dao down there)"
-                            .formatted(FOLDER, COMMIT));
+        if (folder == null) {
+            throw missing();
         }
-        return Path.of(folder).toAbsolutePath();
+        return in(Path.of(folder).toAbsolutePath());
+    }
+
+    static ReleasedBuild in(Path folder) throws MissingToolException, IOException {
+        Path trained = folder.resolve(".dao/aot");
+        if (Files.notExists(trained)) {
+            throw missing();
+        }
+        Map<ServiceName, Path> caches = new EnumMap<>(ServiceName.class);
+        // The decoders of media-service would inherit the option, and cannot use its cache.
+        for (ServiceName service : EnumSet.complementOf(EnumSet.of(ServiceName.MEDIA_SERVICE))) {
+            try (Stream<Path> files = Files.list(trained)) {
+                caches.put(
+                        service,
+                        files.filter(file ->
+                                        file.getFileName()
+                                                .toString()
+                                                .startsWith(service.text() + "-"))
+                                .findAny()
+                                .orElseThrow(ReleasedBuild::missing));
+            }
+        }
+        return new ReleasedBuild(folder, caches);
+    }
+
+    /** Lets the services use their caches. */
+    public FleetSettings withCaches(FleetSettings settings) {
+        FleetSettings changed = settings;
+        for (Map.Entry<ServiceName, Path> cache : caches.entrySet()) {
+            changed =
+                    changed.withJvmOption(
+                            cache.getKey(), "-XX:AOTCache=\"" + cache.getValue() + "\"");
+        }
+        return changed;
+    }
+
+    private static MissingToolException missing() {
+        return new MissingToolException(
+                "%s names no trained release (check out %s in another folder, and run ./dao train there)"
+                        .formatted(FOLDER, COMMIT));
     }
 }

@@ -1,6 +1,10 @@
 package com.rechain.dao.perf.bench.trial;
 
+import com.rechain.dao.devstack.fleet.AotCache;
 import com.rechain.dao.devstack.fleet.FleetSettings;
+import com.rechain.dao.devstack.fleet.Training;
+import com.rechain.dao.devstack.training.AotTraining;
+import com.rechain.dao.devstack.workspace.Workspace;
 import com.rechain.dao.perf.bench.result.BenchmarkResult;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.OpenLoop;
@@ -9,18 +13,24 @@ import com.rechain.dao.perf.measure.CompilerTime;
 import com.rechain.dao.perf.measure.CpuTime;
 import com.rechain.dao.perf.measure.MachineTicks;
 import com.rechain.dao.perf.measure.WarmUp;
+import com.rechain.dao.perf.peer.MissingToolException;
+import com.rechain.dao.perf.peer.ReleasedBuild;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a benchmark: its platform, its rounds and its figures. */
 public final class Trial implements AutoCloseable {
+    private static final Duration TRAINING = Duration.ofMinutes(1);
+
     private final Path root;
     private final int rounds;
     private final Observer observer;
@@ -65,14 +75,30 @@ public final class Trial implements AutoCloseable {
         return start(UnaryOperator.identity());
     }
 
-    /** Starts a platform with changed settings. */
+    /** Starts a platform with changed settings, and with AOT caches as the images have them. */
     public TemporaryPlatform start(UnaryOperator<FleetSettings> settings) {
+        close();
+        if (!AotCache.existsForAll(root, Training.FULL)) {
+            System.out.println("  training the services, because this build has no AOT cache");
+            AotTraining.ofBuild(new Workspace(root), Training.FULL).run(TRAINING, (_, _) -> {});
+        }
         return start(root, settings);
     }
 
-    /** Starts the services that are built in {@code checkout}, in place of the last platform. */
-    public TemporaryPlatform start(Path checkout, UnaryOperator<FleetSettings> settings) {
-        close();
+    /** Starts the last release in place of the last platform; empty and noted if it is missing. */
+    public Optional<TemporaryPlatform> startReleased() throws IOException {
+        try {
+            ReleasedBuild release = ReleasedBuild.require();
+            close();
+            return Optional.of(start(release.folder(), release::withCaches));
+        } catch (MissingToolException e) {
+            System.out.println("  without a peer: " + e.sentence());
+            figures.note("without a peer: " + e.sentence());
+            return Optional.empty();
+        }
+    }
+
+    private TemporaryPlatform start(Path checkout, UnaryOperator<FleetSettings> settings) {
         System.out.println("  starting a platform");
         TemporaryPlatform started = TemporaryPlatform.start(checkout, "bench", settings);
         platform = started;

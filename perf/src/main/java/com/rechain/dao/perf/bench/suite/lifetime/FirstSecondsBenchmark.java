@@ -1,12 +1,8 @@
 package com.rechain.dao.perf.bench.suite.lifetime;
 
-import com.rechain.dao.devstack.fleet.AotCache;
 import com.rechain.dao.devstack.fleet.AotMode;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
-import com.rechain.dao.devstack.fleet.Training;
-import com.rechain.dao.devstack.training.AotTraining;
-import com.rechain.dao.devstack.workspace.Workspace;
 import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
@@ -18,7 +14,6 @@ import com.rechain.dao.perf.peer.Wrk;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +35,6 @@ public final class FirstSecondsBenchmark implements Benchmark {
     private static final int PART = 5;
     private static final Duration AT_ONCE = Duration.ofSeconds(5);
     private static final Duration CALM = Duration.ofSeconds(10);
-    private static final Duration TRAINING = Duration.ofMinutes(1);
     private static final String WARM_UP = "4s";
 
     /** The figures of one service. */
@@ -79,7 +73,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-        trainIfNeeded(trial.root());
+
         TemporaryPlatform platform =
                 trial.start(settings ->
                         settings.withVariable(
@@ -106,13 +100,6 @@ public final class FirstSecondsBenchmark implements Benchmark {
                 trial.figures().add(figures.p99(), with.p99Times(), without.p99Times());
             }
         });
-    }
-
-    private static void trainIfNeeded(Path root) {
-        if (!AotCache.existsForAll(root, Training.FULL)) {
-            System.out.println("  training the services, because this build has no AOT cache");
-            AotTraining.ofBuild(new Workspace(root), Training.FULL).run(TRAINING, (_, _) -> {});
-        }
     }
 
     private static Steady steady(Trial trial, URI target, String path) throws Exception {

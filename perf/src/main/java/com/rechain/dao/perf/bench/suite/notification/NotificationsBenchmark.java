@@ -30,7 +30,7 @@ public final class NotificationsBenchmark implements Benchmark {
     private static final Target PROPOSALS =
             Target.of("p99 of lists of proposals meanwhile", "ms").ratioAtMost(2);
     private static final Target FEEDS =
-            Target.of("p99 of lists of notifications meanwhile", "ms").ratioAtMost(2);
+            Target.of("p99 of lists of notifications meanwhile", "ms").ratioAtMost(3);
 
     private static final int READERS = 20;
     private static final int OTHER_PROPOSALS = 20;

@@ -8,8 +8,8 @@ import com.rechain.dao.perf.bench.trial.FigureCollector;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.capacity.VisitCost;
-import com.rechain.dao.perf.peer.MissingToolException;
 import com.rechain.dao.perf.peer.ReleasedBuild;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,18 +118,14 @@ public final class VisitsBenchmark implements Benchmark {
     }
 
     private static @Nullable Measured released(Trial trial) throws Exception {
-        try {
-            VisitedPlatform platform =
-                    new VisitedPlatform(
-                            trial,
-                            trial.start(ReleasedBuild.require(), UnaryOperator.identity()),
-                            VisitScript.read(trial.root(), ReleasedBuild.COMMIT));
-            return Measured.of(platform, platform.warmUp());
-        } catch (MissingToolException e) {
-            System.out.println("  without a peer: " + e.sentence());
-            trial.figures().note("without a peer: " + e.sentence());
+        TemporaryPlatform started = trial.startReleased().orElse(null);
+        if (started == null) {
             return null;
         }
+        VisitedPlatform platform =
+                new VisitedPlatform(
+                        trial, started, VisitScript.read(trial.root(), ReleasedBuild.COMMIT));
+        return Measured.of(platform, platform.warmUp());
     }
 
     /** A round of today, and the same round of the release if that was measured. */

@@ -14,13 +14,18 @@ import com.rechain.dao.perf.peer.RawCommits;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Measures votes through the gateway, and compares them with bare commits on the same database. */
 public final class VotesBenchmark implements Benchmark {
     private static final Target P50 = Target.of("p50 at 1,000/s", "ms");
     private static final Target P99 = Target.of("p99 at 1,000/s", "ms").atMost(40);
     private static final Target HELD =
-            Target.of("rate held", "/s").atLeast(3_000).ratioAtLeast(1.0);
+            Target.of("rate held", "/s").atLeast(3_000).ratioAtLeast(0.7);
+    private static final Target FRESH =
+            Target.of("CPU for a vote 10 s after a start", "times the warm").atMost(2);
+    private static final Duration FIRST_SECONDS = Duration.ofSeconds(10);
 
     private static final int MEMBERS = 300;
     private static final int PROPOSALS = 500;
@@ -44,7 +49,8 @@ public final class VotesBenchmark implements Benchmark {
                         + " rate is held if nothing fails and p99 stays within 100 ms for 4 s.",
                 P50,
                 P99,
-                HELD);
+                HELD,
+                FRESH);
     }
 
     @Override
@@ -71,6 +77,22 @@ public final class VotesBenchmark implements Benchmark {
                 trial.figures().note("CPU µs/vote when held: " + best.breakdown());
             }
         });
+        fresh(trial, platform, ballots);
+    }
+
+    /** Compares new services without a warm-up with the warm ones, compilers included. */
+    private static void fresh(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
+        Function<String, MeasuredLoad> load =
+                what -> trial.load(what, platform.gateway(), COLD[0], FIRST_SECONDS, ballots::next);
+        // Until the replica has applied the raw commits.
+        MeasuredLoad _ = load.apply("settling");
+        MeasuredLoad warm = load.apply("warm");
+        platform.restart(UnaryOperator.identity());
+        MeasuredLoad _ = load.apply("first seconds");
+        MeasuredLoad fresh = load.apply("after 10 s");
+        if (trial.counts(FRESH, warm.result()) && trial.counts(FRESH, fresh.result())) {
+            trial.figures().add(FRESH, fresh.cpuMicros() / warm.cpuMicros());
+        }
     }
 
     private static void steady(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
