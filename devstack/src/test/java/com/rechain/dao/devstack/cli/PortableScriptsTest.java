@@ -19,7 +19,7 @@ class PortableScriptsTest {
                     String.join(
                             "|",
                             // The seq of BSD counts down from 2 to 1, that of GNU prints nothing.
-                            "(?<![\\w-])(setsid|timeout|nproc|ldconfig|flock|seq|tac|realpath|stdbuf"
+                            "(?<![\\w.-])(setsid|timeout|nproc|ldconfig|flock|seq|tac|realpath|stdbuf"
                                     + "|sha256sum|md5sum|mapfile|readarray|declare|gensub|strftime)\\b",
                             "\\b(sed -\\w*[irz]|date( -u)? -d|readlink -f|stat -c|xargs( -0)? -r)\\b",
                             "\\b(grep -\\w*P|sort -V|head -n -|echo -[en])",
