@@ -28,6 +28,10 @@ final class ServiceJvm {
                     "--sun-misc-unsafe-memory-access=allow",
                     "--enable-native-access=ALL-UNNAMED");
 
+    /** A JVM on another system refuses the first. An AOT cache is valid with and without them. */
+    private static final List<String> LINUX_OPTIONS =
+            List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
+
     private final FleetSettings settings;
 
     ServiceJvm(FleetSettings settings) {
@@ -58,6 +62,7 @@ final class ServiceJvm {
         return Stream.of(
                         Stream.of(Path.of(System.getProperty("java.home"), "bin", "java")),
                         OPTIONS.stream(),
+                        optionsOn(System.getProperty("os.name")).stream(),
                         settings.isShortRun(service)
                                 ? QuickJvm.OPTIONS.stream()
                                 : Stream.<String>empty(),
@@ -68,6 +73,10 @@ final class ServiceJvm {
                 .flatMap(part -> part)
                 .map(Object::toString)
                 .toList();
+    }
+
+    static List<String> optionsOn(String system) {
+        return system.equals("Linux") ? LINUX_OPTIONS : List.of();
     }
 
     /** The best one first. */

@@ -15,6 +15,8 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServiceJvmTest {
@@ -37,6 +39,22 @@ class ServiceJvmTest {
     @Test
     void runsTheJarOfACompleteBuild() {
         assertThat(command()).endsWith("-jar", runner.toString());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void hasTheOptionsOfTheImagesExceptForHeapAndCache() throws IOException {
+        List<String> ofImages =
+                Files.readAllLines(Path.of("../docker/java.options")).stream()
+                        .filter(line -> !line.matches("#.*|-XX:(AOTCache|\\w+RAMPercentage)=.*"))
+                        .toList();
+
+        assertThat(ofImages).contains("-XX:+UseTransparentHugePages").isSubsetOf(command());
+    }
+
+    @Test
+    void asksForNoHugePagesOnMacOs() {
+        assertThat(ServiceJvm.optionsOn("Mac OS X")).isEmpty();
     }
 
     @Test
