@@ -15,6 +15,11 @@ import java.util.concurrent.TimeUnit;
  * change.
  */
 final class AutoscalerLog implements AutoCloseable {
+    /**
+     * Each look starts kubectl, which takes its processor time from the pods on a small cluster.
+     */
+    static final Duration POLL = Duration.ofSeconds(5);
+
     private final Release release;
     private final String service;
     private final Instant began = Instant.now();
@@ -29,7 +34,7 @@ final class AutoscalerLog implements AutoCloseable {
 
     static AutoscalerLog of(Release release, String service) {
         AutoscalerLog log = new AutoscalerLog(release, service);
-        log.clock.scheduleWithFixedDelay(log::recordChange, 0, 1, TimeUnit.SECONDS);
+        log.clock.scheduleWithFixedDelay(log::recordChange, 0, POLL.toSeconds(), TimeUnit.SECONDS);
         return log;
     }
 

@@ -37,6 +37,7 @@ class ScalingIT {
         assertThat(pods()).as("the pods that ran before autoscaling").containsAll(before);
         Awaitility.await()
                 .atMost(NOTICED)
+                .pollInterval(AutoscalerLog.POLL)
                 .ignoreExceptions()
                 .until(
                         () ->
@@ -86,6 +87,7 @@ class ScalingIT {
     void everyConsumerExportsItsLag() {
         Awaitility.await()
                 .atMost(NOTICED)
+                .pollInterval(AutoscalerLog.POLL)
                 .ignoreExceptions()
                 .until(
                         () -> PrometheusAdapter.podMetric(RELEASE, "kafka_consumer_records_lag"),
@@ -114,7 +116,7 @@ class ScalingIT {
     private static void awaitPods(String service, int pods) {
         Awaitility.await("%d pods of %s".formatted(pods, service))
                 .atMost(Duration.ofMinutes(5))
-                .pollInterval(Duration.ofSeconds(1))
+                .pollInterval(AutoscalerLog.POLL)
                 .ignoreExceptions()
                 .until(() -> RELEASE.ready(service), ready -> ready == pods);
     }
