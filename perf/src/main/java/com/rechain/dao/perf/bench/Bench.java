@@ -17,6 +17,7 @@ import com.rechain.dao.perf.peer.MissingToolException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -44,6 +45,12 @@ public final class Bench implements PerfCommand {
     @Option(names = "--rounds")
     int rounds = ROUNDS;
 
+    @Option(
+            names = "--warm-up",
+            paramLabel = "<seconds>",
+            description = "Ends a warm-up after that time, even if code is still being compiled.")
+    int warmUpSeconds = Integer.MAX_VALUE;
+
     @Option(names = "--profile", description = "Records flame graphs.")
     boolean profile;
 
@@ -66,6 +73,10 @@ public final class Bench implements PerfCommand {
         CommandLines.requireAlone(parsed, "--list", "--compare");
         if (compared.size() > 2) {
             throw new UsageException("--compare was given twice.");
+        }
+        if (warmUpSeconds < 1) {
+            throw new UsageException(
+                    "--warm-up needs at least 1 second, not '%d'.".formatted(warmUpSeconds));
         }
         if (rounds < 1 || rounds > MAX_ROUNDS) {
             throw new UsageException(
@@ -134,7 +145,9 @@ public final class Bench implements PerfCommand {
     private boolean measure(Path root, Benchmark row, Path folder, List<BenchmarkResult> results) {
         String name = row.declaration().name();
         System.out.println(name);
-        try (Trial trial = new Trial(root, row.declaration(), rounds, observer(folder, name))) {
+        Duration warmUp = Duration.ofSeconds(warmUpSeconds);
+        try (Trial trial =
+                new Trial(root, row.declaration(), rounds, warmUp, observer(folder, name))) {
             boolean whole = measure(row, trial);
             results.add(trial.result());
             return whole;

@@ -1,5 +1,7 @@
 package com.rechain.dao.perf.measure;
 
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.function.Supplier;
 
 /**
@@ -26,10 +28,18 @@ public final class WarmUp {
      */
     public static <X extends Exception> void until(Supplier<CompilerTime> used, Round<X> round)
             throws X {
+        until(used, ChronoUnit.FOREVER.getDuration(), round);
+    }
+
+    /** The same, but no further round begins after {@code limit}. */
+    public static <X extends Exception> void until(
+            Supplier<CompilerTime> used, Duration limit, Round<X> round) throws X {
+        long began = System.nanoTime();
         for (int i = 0; i < MAX_ROUNDS; i++) {
             CompilerTime before = used.get();
             round.run();
-            if (used.get().shareSince(before) < QUIET) {
+            Duration took = Duration.ofNanos(System.nanoTime() - began);
+            if (used.get().shareSince(before) < QUIET || took.compareTo(limit) >= 0) {
                 return;
             }
         }

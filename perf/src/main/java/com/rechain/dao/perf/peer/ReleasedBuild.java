@@ -21,6 +21,11 @@ public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
 
     private static final String FOLDER = "DAO_PERF_RELEASED";
 
+    /** Takes back the options that the services have got since the release. */
+    private static final String JVM_DEFAULTS =
+            "-XX:-UseTransparentHugePages -XX:Tier2InvokeNotifyFreqLog=11"
+                    + " -XX:Tier2BackedgeNotifyFreqLog=14";
+
     /**
      * The checkout that the environment names.
      *
@@ -56,9 +61,13 @@ public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
         return new ReleasedBuild(folder, caches);
     }
 
-    /** Lets the services use their caches. */
-    public FleetSettings withCaches(FleetSettings settings) {
+    /** Lets the services run with their own caches and options. */
+    public FleetSettings asReleased(FleetSettings settings) {
         FleetSettings changed = settings;
+        for (ServiceName service : ServiceName.values()) {
+            // The JVM reads this variable after its command line.
+            changed = changed.withVariable(service, "_JAVA_OPTIONS", JVM_DEFAULTS);
+        }
         for (Map.Entry<ServiceName, Path> cache : caches.entrySet()) {
             changed =
                     changed.withJvmOption(

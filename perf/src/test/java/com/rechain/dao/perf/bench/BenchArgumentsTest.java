@@ -38,6 +38,7 @@ class BenchArgumentsTest {
                 "--rounds 00",
                 "--rounds many",
                 "--rounds 101",
+                "--warm-up 0",
                 "--faster",
                 "--compare a",
                 "--compare a b c",

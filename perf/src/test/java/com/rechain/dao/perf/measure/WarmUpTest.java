@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
@@ -24,6 +25,13 @@ class WarmUpTest {
         WarmUp.until(this::used, () -> compiling(50));
 
         assertThat(rounds).isEqualTo(20);
+    }
+
+    @Test
+    void beginsNoRoundAfterItsLimit() {
+        WarmUp.until(this::used, Duration.ZERO, () -> compiling(50));
+
+        assertThat(rounds).isOne();
     }
 
     @Test

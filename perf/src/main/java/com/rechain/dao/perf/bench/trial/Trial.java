@@ -33,13 +33,20 @@ public final class Trial implements AutoCloseable {
 
     private final Path root;
     private final int rounds;
+    private final Duration warmUpLimit;
     private final Observer observer;
     private final FigureCollector figures;
     private @Nullable TemporaryPlatform platform;
 
-    public Trial(Path root, BenchmarkDeclaration declaration, int rounds, Observer observer) {
+    public Trial(
+            Path root,
+            BenchmarkDeclaration declaration,
+            int rounds,
+            Duration warmUpLimit,
+            Observer observer) {
         this.root = root;
         this.rounds = rounds;
+        this.warmUpLimit = warmUpLimit;
         this.observer = observer;
         this.figures = new FigureCollector(declaration);
     }
@@ -66,6 +73,10 @@ public final class Trial implements AutoCloseable {
         return rounds;
     }
 
+    public Duration warmUpLimit() {
+        return warmUpLimit;
+    }
+
     public FigureCollector figures() {
         return figures;
     }
@@ -90,7 +101,7 @@ public final class Trial implements AutoCloseable {
         try {
             ReleasedBuild release = ReleasedBuild.require();
             close();
-            return Optional.of(start(release.folder(), release::withCaches));
+            return Optional.of(start(release.folder(), release::asReleased));
         } catch (MissingToolException e) {
             System.out.println("  without a peer: " + e.sentence());
             figures.note("without a peer: " + e.sentence());
@@ -131,6 +142,7 @@ public final class Trial implements AutoCloseable {
     public void warmUp(URI target, double rate, Duration round, LongFunction<PlannedRequest> plan) {
         WarmUp.until(
                 () -> CompilerTime.of(pids().values()),
+                warmUpLimit,
                 () -> load("warm-up", target, rate, round, plan));
     }
 

@@ -82,6 +82,7 @@ public final class ProxyBenchmark implements Benchmark {
         CpuPinning.pin(origin.worker(), OTHER_CORE);
         WarmUp.until(
                 () -> CompilerTime.of(List.of(ours.pid())),
+                trial.warmUpLimit(),
                 () -> Wrk.run(path(ours), CONNECTIONS, LOAD_TIME, OTHER_CORE));
         trial.rounds(_ -> {
             double[] ourResult = once(trial, ours);
