@@ -26,11 +26,10 @@ import java.util.concurrent.Callable;
 
 /** Measures the export of all ballots of a large vote as CSV. */
 public final class ExportBenchmark implements Benchmark {
-    private static final Target TIME = Target.of("time for 100,000 ballots", "s").ratioAtMost(3);
+    private static final Target TIME = Target.of("time for a million ballots", "s").ratioAtMost(3);
 
-    private static final int BALLOTS = 100_000;
+    private static final int BALLOTS = 1_000_000;
     private static final int PROPOSALS = 10;
-    private static final int WARM_UPS = 5;
     private static final String ROWS =
             """
             SELECT HEX(b.voter_id), b.choice, b.weight, r.weight, r.reason, r.cast_at, b.revision, HEX(b.ballot_hash)
@@ -44,7 +43,7 @@ public final class ExportBenchmark implements Benchmark {
                 "export",
                 "All ballots of one vote as CSV, through the gateway.",
                 "the database's own client, which prints the same rows",
-                "One download after the other, after five that are not measured.",
+                "One download after the other, after one that is not measured.",
                 TIME);
     }
 
@@ -66,9 +65,7 @@ public final class ExportBenchmark implements Benchmark {
         URL export =
                 platform.gateway().resolve("/api/v1/proposals/" + vote + "/ballots/export").toURL();
         ProcessBuilder query = query(client, platform.backing().replica(), vote);
-        for (int i = 0; i < WARM_UPS; i++) {
-            seconds(export::openStream);
-        }
+        seconds(export::openStream);
         trial.rounds(_ ->
                 trial.figures()
                         .add(
