@@ -70,14 +70,14 @@ public class WarmUp implements HealthCheck {
 
     private void run() {
         try {
-            Duration half = config.time().dividedBy(2);
-            rehearse(half);
+            Duration forWrites = rehearsals.isEmpty() ? Duration.ZERO : config.time().dividedBy(2);
+            rehearse(forWrites);
             List<String> paths = paths();
             if (!paths.isEmpty()) {
                 WarmUpRequests requests =
                         new WarmUpRequests(
                                 server::getLocalBaseUri, n -> paths.get(n % paths.size()));
-                int answers = requests.send(half);
+                int answers = requests.send(config.time().minus(forWrites));
                 LOG.infof("Warmed up with %d requests to this instance", answers);
             }
         } catch (InterruptedException _) {
@@ -98,7 +98,7 @@ public class WarmUp implements HealthCheck {
                     TimeUnit.NANOSECONDS.sleep(AFTER_FAILURE.toNanos());
                 }
             }
-        } while (!rehearsals.isEmpty() && System.nanoTime() < end);
+        } while (System.nanoTime() < end);
     }
 
     private static boolean isPerformed(Rehearsal rehearsal) {

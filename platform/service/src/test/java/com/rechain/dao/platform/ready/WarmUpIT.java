@@ -67,6 +67,18 @@ class WarmUpIT {
     }
 
     @Test
+    void withoutRehearsalsTheRequestsGetTheWholeTime() {
+        Duration time = Duration.ofSeconds(2);
+        WarmUp warmUp = new WarmUp(new Settings(time), server, caches, List.of(), meters);
+        long began = System.nanoTime();
+
+        warmUp.start(new StartupEvent());
+        await().until(() -> warmUp.call().getStatus() == Status.UP);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(time);
+    }
+
+    @Test
     void withoutAWarmUpTheServiceIsReadyAtOnce() {
         assertThat(start(Duration.ZERO).call().getStatus()).isEqualTo(Status.UP);
     }
