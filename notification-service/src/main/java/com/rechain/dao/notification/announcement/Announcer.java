@@ -11,6 +11,7 @@ import com.rechain.dao.notification.preference.Timing;
 import com.rechain.dao.notification.recipient.Electorates;
 import com.rechain.dao.notification.recipient.MentionedPeople;
 import com.rechain.dao.notification.recipient.RecipientPage;
+import com.rechain.dao.platform.replica.monitor.ReplicaPace;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
@@ -33,6 +34,7 @@ public class Announcer {
     private final MentionedPeople mentioned;
     private final Preferences preferences;
     private final NotificationConfig.Announcements config;
+    private final ReplicaPace pace;
     private final Clock clock;
 
     Announcer(
@@ -43,6 +45,7 @@ public class Announcer {
             MentionedPeople mentioned,
             Preferences preferences,
             NotificationConfig config,
+            ReplicaPace pace,
             Clock clock) {
         this.announcements = announcements;
         this.proposals = proposals;
@@ -51,6 +54,7 @@ public class Announcer {
         this.mentioned = mentioned;
         this.preferences = preferences;
         this.config = config.announcements();
+        this.pace = pace;
         this.clock = clock;
     }
 
@@ -63,6 +67,7 @@ public class Announcer {
         boolean found = next.isPresent();
         while (next.isPresent()) {
             next = tellPage(next.get());
+            next.ifPresent(_ -> pace.awaitReplica());
         }
         return found;
     }

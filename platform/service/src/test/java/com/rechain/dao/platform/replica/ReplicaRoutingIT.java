@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.replica.monitor.HeartbeatMonitor;
+import com.rechain.dao.platform.replica.monitor.ReplicaPace;
 import com.rechain.dao.platform.replica.monitor.ReplicaState;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
@@ -42,6 +43,7 @@ class ReplicaRoutingIT {
 
     BackingServices backing;
     @Inject HeartbeatMonitor monitor;
+    @Inject ReplicaPace pace;
     @Inject MeterRegistry metrics;
 
     /** Waits for a connection no longer than production does. */
@@ -99,6 +101,17 @@ class ReplicaRoutingIT {
             read(given(), note).then().statusCode(200);
         }
         await().atMost(LIMIT).until(this::isWell);
+    }
+
+    @Test
+    void bulkWritesWaitForAReplicaThatIsBehindUntilItCountsAsStopped() {
+        try (PausedReplica _ = new PausedReplica(backing)) {
+            await().atMost(LIMIT).until(() -> monitor.state().lagMicros() > 0);
+
+            pace.awaitReplica();
+
+            assertThat(monitor.state().lagMicros()).isGreaterThan(4_000_000);
+        }
     }
 
     @Test
