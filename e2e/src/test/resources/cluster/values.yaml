@@ -8,12 +8,15 @@ user-service:
     DAO_SESSIONS_SECURE_COOKIE: "false"
   javaOpts: &quick -XX:TieredStopAtLevel=1
   resources: &small {requests: {cpu: 50m}}
+  # New nodes unpack MySQL last. A pod that is killed while it migrates leaves a half-changed schema.
+  probes: &patient {startup: {failureThreshold: 600}}
 proposal-service:
   env:
     # Votes of a second or two, so that a journey sees its end.
     DAO_PROPOSAL_MIN_VOTING_PERIOD: PT1S
   javaOpts: *quick
-  resources: *small
+  resources: {requests: {cpu: 150m}}
+  probes: *patient
 voting-service:
   env:
     # Better written late, on a machine as busy as this, than refused after the usual 0.9 s.
@@ -22,10 +25,13 @@ voting-service:
   javaOpts: *quick
   # No cache answers for it while the other services start.
   resources: {requests: {cpu: 150m}}
+  probes: *patient
 notification-service:
   javaOpts: *quick
+  probes: *patient
   resources: *small
 media-service:
+  probes: *patient
   env: {DAO_MEDIA_DECODERS_PROCESSES: "1"}
   javaOpts: -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=20
   resources: {requests: {cpu: 50m, memory: 1280Mi}, limits: {memory: 1280Mi}}

@@ -25,7 +25,7 @@ class DisruptionIT {
     }
 
     @Test
-    void noRequestFailsWhileTheReleaseIsUpgradedToOtherImages() {
+    void noRequestFailsWhileTheReleaseIsUpgradedToOtherImagesAndRolledBack() {
         assertNoRequestFails("helm upgrade", () -> release.deploy(Release.NEXT_VERSION));
 
         assertThat(
@@ -37,12 +37,6 @@ class DisruptionIT {
                                 "-o",
                                 "yaml"))
                 .contains(":" + Release.NEXT_VERSION);
-    }
-
-    @Test
-    void noRequestFailsWhileTheReleaseIsRolledBack() {
-        release.deploy(Release.NEXT_VERSION);
-        release.deploy(Release.VERSION);
 
         assertNoRequestFails(
                 "helm rollback",

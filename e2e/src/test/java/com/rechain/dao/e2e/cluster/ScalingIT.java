@@ -55,7 +55,7 @@ class ScalingIT {
     @Test
     void scalesUpAndDownWithTheRequestsWithoutFailures() {
         Vote vote = Community.of(20).openVote(Duration.ofMinutes(30));
-        MixedLoad.warmUp(vote, RATE);
+        MixedLoad.warmUpSignedIn(vote, RATE);
         try (AutoscalerLog log = AutoscalerLog.of(RELEASE, SCALED)) {
             CompletableFuture<LoadResult> load = MixedLoad.signedIn(vote, RATE, LOAD);
             awaitReady(4);

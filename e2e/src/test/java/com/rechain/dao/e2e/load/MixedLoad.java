@@ -85,10 +85,18 @@ public final class MixedLoad {
      * pods.
      */
     public static void warmUp(Vote vote, int rate) {
-        MixedLoad load = new MixedLoad(vote, rate, false);
+        new MixedLoad(vote, rate, false).warmUp();
+    }
+
+    /** The same for the load of {@link #signedIn}. */
+    public static void warmUpSignedIn(Vote vote, int rate) {
+        new MixedLoad(vote, rate, true).warmUp();
+    }
+
+    private void warmUp() {
         try (OpenLoop loop = generator()) {
             Waiting.until(
-                    () -> load.piece(loop),
+                    () -> piece(loop),
                     piece -> piece.failed() == 0 && piece.millis(99) < WARM_MILLIS);
         }
     }
