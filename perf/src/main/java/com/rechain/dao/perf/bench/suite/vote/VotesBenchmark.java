@@ -27,6 +27,9 @@ public final class VotesBenchmark implements Benchmark {
             Target.of("CPU for a vote 10 s after a start", "times the warm").atMost(2);
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(10);
 
+    // Low enough to leave processor time: full cores would cap the cost of a fresh vote.
+    private static final int FRESH_RATE = 100;
+
     private static final int MEMBERS = 300;
     private static final int PROPOSALS = 500;
     private static final double MAX_MILLIS = 100;
@@ -83,7 +86,9 @@ public final class VotesBenchmark implements Benchmark {
     /** Compares new services without a warm-up with the warm ones, compilers included. */
     private static void fresh(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
         Function<String, MeasuredLoad> load =
-                what -> trial.load(what, platform.gateway(), COLD[0], FIRST_SECONDS, ballots::next);
+                what ->
+                        trial.load(
+                                what, platform.gateway(), FRESH_RATE, FIRST_SECONDS, ballots::next);
         // Until the replica has applied the raw commits.
         MeasuredLoad _ = load.apply("settling");
         MeasuredLoad warm = load.apply("warm");
