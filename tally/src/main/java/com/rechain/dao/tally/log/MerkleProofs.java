@@ -16,29 +16,52 @@ public final class MerkleProofs {
 
     /** The audit path of one leaf, nearest sibling first. */
     public static List<byte[]> inclusion(List<byte[]> leafHashes, int index) {
+        Subtrees tree = (from, to) -> MerkleTree.root(leafHashes.subList((int) from, (int) to));
+        return inclusion(tree, index, leafHashes.size());
+    }
+
+    /** The same in a tree of {@code size} leaves that is not in memory. */
+    public static List<byte[]> inclusion(Subtrees tree, long index, long size) {
         List<byte[]> path = new ArrayList<>();
-        collectPath(leafHashes, index, path);
+        descend(tree, size, index, (from, to) -> to - from == 1, path);
         return path;
     }
 
-    private static void collectPath(List<byte[]> leaves, int index, List<byte[]> path) {
-        if (leaves.size() == 1) {
-            return;
+    /** The proof that the tree of {@code secondSize} leaves begins with that of the first size. */
+    public static List<byte[]> consistency(Subtrees tree, long firstSize, long secondSize) {
+        List<byte[]> proof = new ArrayList<>();
+        if (firstSize > 0 && firstSize < secondSize) {
+            long from = descend(tree, secondSize, firstSize - 1, (_, to) -> to == firstSize, proof);
+            if (from > 0) {
+                proof.addFirst(tree.root(from, firstSize));
+            }
         }
-        int split = largestPowerOfTwoBelow(leaves.size());
-        List<byte[]> left = leaves.subList(0, split);
-        List<byte[]> right = leaves.subList(split, leaves.size());
-        if (index < split) {
-            collectPath(left, index, path);
-            path.add(MerkleTree.root(right));
-        } else {
-            collectPath(right, index - split, path);
-            path.add(MerkleTree.root(left));
-        }
+        return proof;
     }
 
-    private static int largestPowerOfTwoBelow(int size) {
-        return Integer.highestOneBit(size - 1);
+    private interface NodeTest {
+        boolean test(long from, long to);
+    }
+
+    /**
+     * Goes from the root towards a leaf until {@code isLast}, and collects the siblings. Returns
+     * the first leaf of the node where it stops.
+     */
+    private static long descend(
+            Subtrees tree, long size, long leaf, NodeTest isLast, List<byte[]> siblings) {
+        long from = 0;
+        long to = size;
+        while (!isLast.test(from, to)) {
+            long split = from + Long.highestOneBit(to - from - 1);
+            if (leaf < split) {
+                siblings.addFirst(tree.root(split, to));
+                to = split;
+            } else {
+                siblings.addFirst(tree.root(from, split));
+                from = split;
+            }
+        }
+        return from;
     }
 
     /** Whether the leaf is at {@code index} in the tree with this size and root. */

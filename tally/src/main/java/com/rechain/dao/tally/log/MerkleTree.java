@@ -1,8 +1,11 @@
 package com.rechain.dao.tally.log;
 
 import com.rechain.dao.tally.json.Sha256;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 
 /**
  * The Merkle tree of RFC 6962 section 2.1 over SHA-256, built leaf by leaf. Only the roots of its
@@ -11,6 +14,7 @@ import java.util.List;
  */
 public final class MerkleTree {
 
+    private static final int HASH_LENGTH = 32;
     private static final byte[] LEAF = {0};
     private static final byte[] NODE = {1};
 
@@ -34,10 +38,38 @@ public final class MerkleTree {
         return tree.root();
     }
 
+    /** Continues a tree of {@code size} leaves from its {@link #state}. */
+    public static MerkleTree resume(long size, byte[] state) {
+        if (state.length != Long.bitCount(size) * HASH_LENGTH) {
+            throw new IllegalArgumentException("This is not the state of " + size + " leaves");
+        }
+        MerkleTree tree = new MerkleTree();
+        for (int at = 0; at < state.length; at += HASH_LENGTH) {
+            tree.complete.add(Arrays.copyOfRange(state, at, at + HASH_LENGTH));
+        }
+        tree.size = size;
+        return tree;
+    }
+
+    /** The roots of its complete subtrees, one after the other. */
+    public byte[] state() {
+        ByteBuffer state = ByteBuffer.allocate(complete.size() * HASH_LENGTH);
+        complete.forEach(state::put);
+        return state.array();
+    }
+
     public MerkleTree append(byte[] leafHash) {
+        return append(leafHash, (_, _) -> {});
+    }
+
+    /**
+     * @param completed gets the root and the height of each subtree that this leaf completes
+     */
+    public MerkleTree append(byte[] leafHash, ObjIntConsumer<byte[]> completed) {
         byte[] hash = leafHash;
-        for (long rest = size; (rest & 1) == 1; rest >>= 1) {
+        for (int height = 0; (size >> height & 1) == 1; height++) {
             hash = nodeHash(complete.removeLast(), hash);
+            completed.accept(hash, height + 1);
         }
         complete.add(hash);
         size++;

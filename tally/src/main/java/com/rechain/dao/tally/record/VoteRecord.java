@@ -1,0 +1,63 @@
+package com.rechain.dao.tally.record;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.tally.json.CanonicalJson;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A step of a vote that the public log commits to, other than a ballot. Its salt keeps the content
+ * from being guessed from the hash.
+ */
+public final class VoteRecord {
+    /** The steps. {@code docs/formats/log.md} lists the fields of each. */
+    public enum Kind {
+        PUBLISHED,
+        ELECTORATE,
+        INVITEE_ADMITTED,
+        END_MOVED,
+        CANCELED,
+        RESULT
+    }
+
+    private final Kind kind;
+    private final UUID proposalId;
+    private final ObjectNode fields = JsonNodeFactory.instance.objectNode();
+
+    public VoteRecord(Kind kind, UUID proposalId) {
+        this.kind = kind;
+        this.proposalId = proposalId;
+        with("kind", kind).with("proposalId", proposalId);
+    }
+
+    /** Adds a value as a string, or null. */
+    public VoteRecord with(String name, @Nullable Object value) {
+        fields.put(name, value == null ? null : value.toString());
+        return this;
+    }
+
+    /** Adds an array of strings. */
+    public VoteRecord withAll(String name, List<String> values) {
+        values.forEach(fields.putArray(name)::add);
+        return this;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public UUID proposalId() {
+        return proposalId;
+    }
+
+    /**
+     * The canonical record (RFC 8785), whose SHA-256 goes into the log.
+     *
+     * @param salt 32 random hexadecimal digits
+     */
+    public String canonical(String salt) {
+        return CanonicalJson.text(fields.deepCopy().put("salt", salt));
+    }
+}

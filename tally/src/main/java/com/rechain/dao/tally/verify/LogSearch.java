@@ -1,0 +1,83 @@
+package com.rechain.dao.tally.verify;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.log.MerkleTree;
+import com.rechain.dao.tally.log.Tile;
+import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.note.SignedNote;
+import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.check.VoteEntries;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/**
+ * Reads the whole public log, and looks for entries of the vote that its archive leaves out, such
+ * as a dropped ballot or a second result.
+ */
+final class LogSearch {
+    private static final int STORED_LENGTH = 2 + LogEntry.LENGTH;
+    private static final int PROGRESS_EVERY = 400;
+
+    private final PlatformClient platform;
+    private final Findings findings;
+
+    LogSearch(PlatformClient platform, Findings findings) {
+        this.platform = platform;
+        this.findings = findings;
+    }
+
+    void run(UUID proposalId, Checkpoint archived, VoteEntries entries)
+            throws CannotVerifyException, InterruptedException {
+        Checkpoint live =
+                SignedNote.parse(new String(platform.readLog("checkpoint"), UTF_8))
+                        .flatMap(Checkpoint::in)
+                        .orElseThrow(() ->
+                                new CannotVerifyException(
+                                        "The platform's /log/checkpoint is no checkpoint."));
+        // A cache may have an older checkpoint than the archive.
+        long size = Math.max(live.size(), archived.size());
+        MerkleTree tree = new MerkleTree();
+        for (long index = 0; tree.size() < size; index++) {
+            for (byte[] entry : read(Tile.of(Tile.ENTRIES, index, size))) {
+                LogEntry.about(proposalId, entry)
+                        .filter(ours -> !entries.has(ours.hash()))
+                        .ifPresent(_ ->
+                                findings.add(
+                                        "Entry %d of the public log is about this vote, and the archive leaves it out.",
+                                        tree.size()));
+                tree.append(MerkleTree.leafHash(entry));
+                compare(tree, archived, "archive's");
+                compare(tree, live, "newest");
+            }
+            if (index % PROGRESS_EVERY == PROGRESS_EVERY - 1) {
+                findings.progress("  %,d of %,d entries", tree.size(), size);
+            }
+        }
+        findings.note("All %,d entries of the public log were searched.", size);
+    }
+
+    private void compare(MerkleTree tree, Checkpoint checkpoint, String which) {
+        if (tree.size() == checkpoint.size()) {
+            findings.require(
+                    Arrays.equals(tree.root(), checkpoint.rootHash()),
+                    "The log has forked: its public entries are not those of the %s checkpoint.",
+                    which);
+        }
+    }
+
+    private List<byte[]> read(Tile tile) throws CannotVerifyException, InterruptedException {
+        byte[] bytes = platform.readLog("tile/" + tile.path());
+        if (bytes.length != tile.width() * STORED_LENGTH) {
+            throw new CannotVerifyException(
+                    "The tile " + tile.path() + " does not have " + tile.width() + " entries.");
+        }
+        return IntStream.range(0, tile.width())
+                .mapToObj(n ->
+                        Arrays.copyOfRange(bytes, n * STORED_LENGTH + 2, (n + 1) * STORED_LENGTH))
+                .toList();
+    }
+}

@@ -1,0 +1,140 @@
+package com.rechain.dao.tally.verify;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.json.StrictJson;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Downloads archives and tiles from a platform. */
+final class PlatformClient {
+    private static final Pattern SITE = Pattern.compile("https?://[^/?#\\s]+");
+    private static final Pattern ID =
+            Pattern.compile(
+                    "/(?:p|proposals)/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int MAX_ATTEMPTS = 10;
+    private static final int MAX_WAIT_SECONDS = 60;
+    private static final int MAX_SMALL_BODY = 1 << 16;
+
+    private final String site;
+
+    private PlatformClient(String site) {
+        this.site = site;
+    }
+
+    static boolean isAddress(String text) {
+        return SITE.matcher(text).lookingAt();
+    }
+
+    /** The platform on which {@code address} is. */
+    static PlatformClient of(String address) throws CannotVerifyException {
+        Matcher site = SITE.matcher(address);
+        if (!site.lookingAt()) {
+            throw new CannotVerifyException(
+                    address + " is no address. It must begin with https://.");
+        }
+        return new PlatformClient(site.group());
+    }
+
+    /** The id in the address of a proposal's page, or of its resource in the API. */
+    static UUID proposalIn(String address) throws CannotVerifyException {
+        Matcher id = ID.matcher(address);
+        if (!id.find()) {
+            throw new CannotVerifyException(
+                    address
+                            + " is not the address of a proposal, such as https://vote.example.org/p/<id>.");
+        }
+        return UUID.fromString(id.group(1));
+    }
+
+    /**
+     * @param since the size of an earlier checkpoint, or 0
+     */
+    void downloadArchive(UUID proposalId, long since, @Nullable String token, Path file)
+            throws CannotVerifyException, InterruptedException {
+        String path = "/api/v1/proposals/" + proposalId + "/ballots/export/archive?since=" + since;
+        try (InputStream body = open(path, token)) {
+            Files.copy(body, file, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw failed(path, e);
+        }
+    }
+
+    /** A checkpoint or a tile. */
+    byte[] readLog(String name) throws CannotVerifyException, InterruptedException {
+        try (InputStream body = open("/log/" + name, null)) {
+            return body.readNBytes(MAX_SMALL_BODY);
+        } catch (IOException e) {
+            throw failed("/log/" + name, e);
+        }
+    }
+
+    private InputStream open(String path, @Nullable String token)
+            throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            HttpURLConnection request = request(path, token);
+            int status = request.getResponseCode();
+            if (status == HttpURLConnection.HTTP_OK) {
+                return request.getInputStream();
+            }
+            String detail = detail(request);
+            if ((status != 429 && status != 503) || attempt == MAX_ATTEMPTS) {
+                boolean mayBePrivate =
+                        status == 404 && token == null && detail.contains("proposal");
+                throw new IOException(
+                        status
+                                + " "
+                                + detail
+                                + (mayBePrivate
+                                        ? " For a private space, put an access token in DAO_TOKEN."
+                                        : ""));
+            }
+            TimeUnit.SECONDS.sleep(
+                    Math.clamp(request.getHeaderFieldInt("Retry-After", 1), 1, MAX_WAIT_SECONDS));
+        }
+    }
+
+    private HttpURLConnection request(String path, @Nullable String token) throws IOException {
+        HttpURLConnection request =
+                (HttpURLConnection) URI.create(site + path).toURL().openConnection();
+        request.setConnectTimeout(TIMEOUT_MILLIS);
+        request.setReadTimeout(TIMEOUT_MILLIS);
+        request.setInstanceFollowRedirects(false);
+        request.setRequestProperty("Accept", "*/*");
+        if (token != null) {
+            request.setRequestProperty("Authorization", "Bearer " + token.strip());
+        }
+        return request;
+    }
+
+    private static String detail(HttpURLConnection request) throws IOException {
+        try (InputStream body = request.getErrorStream()) {
+            String text = body == null ? "" : new String(body.readNBytes(MAX_SMALL_BODY), UTF_8);
+            return StrictJson.parse(text) instanceof Parsed.Accepted<JsonNode>(JsonNode problem)
+                    ? problem.path("detail").asText().replaceAll("\\p{Cc}", "?")
+                    : "";
+        }
+    }
+
+    private CannotVerifyException failed(String path, IOException cause) {
+        String why =
+                cause instanceof UnknownHostException
+                        ? "the host is not known"
+                        : cause.getMessage();
+        return new CannotVerifyException("Failed to download " + site + path + ": " + why);
+    }
+}

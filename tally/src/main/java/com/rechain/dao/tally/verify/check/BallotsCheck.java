@@ -1,0 +1,254 @@
+package com.rechain.dao.tally.verify.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.ballot.BallotCheck;
+import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.RecordedBallot;
+import com.rechain.dao.tally.rules.ChangeOfVote;
+import com.rechain.dao.tally.system.VotingSystem;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/** Checks each ballot against its receipt, the log, the rules and the electorate, and counts it. */
+public final class BallotsCheck {
+    private final ShownVote vote;
+    private final VoteEntries entries;
+    private final RecordCheck records;
+    private final ElectorateCheck electorate;
+    private final Findings findings;
+    private final VotingSystem system;
+    private final String rulesHash;
+    private final Tally tally;
+    private final Map<UUID, Integer> revisions = new HashMap<>();
+    private final Set<String> missing = new HashSet<>();
+
+    /** For the entry of each ballot, how many ballots it has replaced. */
+    private final int[] replaced;
+
+    private Map<UUID, BigInteger> takenBack = Map.of();
+
+    public BallotsCheck(
+            ShownVote vote,
+            VoteEntries entries,
+            RecordCheck records,
+            ElectorateCheck electorate,
+            Findings findings) {
+        this.vote = vote;
+        this.entries = entries;
+        this.records = records;
+        this.electorate = electorate;
+        this.findings = findings;
+        system = VotingSystem.of(vote.rules().system());
+        rulesHash = vote.rules().hash();
+        tally = system.emptyTally(vote.frame().choices().size());
+        replaced = new int[entries.count()];
+    }
+
+    /**
+     * Reads the ballots twice: the weight of one depends on who else has voted.
+     *
+     * @param sought the hashes that {@link #counts} is asked about
+     */
+    public void run(Archive archive, List<String> sought) {
+        missing.addAll(sought);
+        archive.eachLine(
+                ArchiveFile.BALLOTS,
+                line -> {
+                    JsonNode ballot = Fields.json(line);
+                    UUID voterId = Fields.id(ballot, "voterId");
+                    findings.require(
+                            revisions.put(voterId, ballot.at("/receipt/revision").asInt()) == null,
+                            "Voter %s has two ballots.",
+                            voterId);
+                });
+        takenBack = electorate.takenBack(revisions.keySet());
+        archive.eachLine(ArchiveFile.BALLOTS, line -> check(Fields.json(line)));
+        if (records.isLogged()) {
+            checkReplaced();
+        }
+    }
+
+    /** Decides the vote again, and compares that with the certified result. */
+    public void recount() {
+        Eligible eligible =
+                electorate.eligible(revisions.keySet(), vote.rules().countsRepresented());
+        if (!findings.require(
+                tally.total().weight().compareTo(eligible.weight()) <= 0,
+                "The result does not follow from the ballots: they have more weight than the electorate.")) {
+            return;
+        }
+        Decision decision =
+                system.decide(tally, vote.frame().choices().size(), vote.rules(), eligible);
+        compare(
+                Fields.json(vote.document()),
+                Fields.json(vote.frame().document(eligible, electorate.root(), decision)));
+        findings.require(
+                decision.verdict().name().equals(vote.outcome()),
+                "The platform shows %s, and the recount gives %s.",
+                vote.outcome(),
+                decision.verdict());
+        findings.note(
+                "%,d ballots of %,d voters, counted again: %s",
+                revisions.size(), eligible.voters(), decision.verdict());
+    }
+
+    private void compare(JsonNode certified, JsonNode counted) {
+        Set<String> fields = new TreeSet<>();
+        certified.fieldNames().forEachRemaining(fields::add);
+        counted.fieldNames().forEachRemaining(fields::add);
+        for (String field : fields) {
+            findings.require(
+                    certified.path(field).equals(counted.path(field)),
+                    "The result does not follow from the ballots: its field %s is %s, and the recount gives %s.",
+                    field,
+                    brief(certified.path(field)),
+                    brief(counted.path(field)));
+        }
+    }
+
+    /** The revision of a voter's ballot that counts; 0 if there is none. */
+    int revisionOf(UUID voterId) {
+        return revisions.getOrDefault(voterId, 0);
+    }
+
+    /** Whether one of the sought ballots counts. */
+    boolean counts(String hash) {
+        return !missing.contains(hash);
+    }
+
+    private void check(JsonNode stored) {
+        UUID voterId = Fields.id(stored, "voterId");
+        if (!findings.require(
+                stored.path("receipt").isObject(),
+                "The ballot of %s has no receipt: it was added.",
+                voterId)) {
+            return;
+        }
+        ReceiptFields receipt = ReceiptFields.of(stored.path("receipt"));
+        RecordedBallot ballot = receipt.ballot();
+        String reason = stored.path("reason").textValue();
+        findings.require(
+                ballot.voterId().equals(voterId) && ballot.proposalId().equals(vote.id()),
+                "The ballot of %s has the receipt of another voter or vote: it was replayed.",
+                voterId);
+        findings.require(
+                receipt.hasItsHash(),
+                "The receipt of %s does not have its hash: it was changed.",
+                voterId);
+        findings.require(
+                stored.path("choice").equals(receipt.choice()),
+                "The choice of %s is not the one on the receipt.",
+                voterId);
+        findings.require(
+                Objects.equals(reason == null ? null : Sha256.hex(reason), ballot.reasonHash()),
+                "The reason of %s is not the one on the receipt.",
+                voterId);
+        missing.remove(receipt.hash());
+        checkRules(ballot);
+        if (records.isLogged()) {
+            checkEntry(ballot);
+        }
+        count(voterId, receipt, Fields.weight(stored, "weight"));
+    }
+
+    private void checkRules(RecordedBallot ballot) {
+        UUID voterId = ballot.voterId();
+        findings.require(
+                ballot.rulesHash().equals(rulesHash),
+                "The ballot of %s was cast under other rules.",
+                voterId);
+        findings.require(
+                !ballot.castAt().isBefore(vote.frame().startsAt())
+                        && ballot.castAt().isBefore(vote.frame().endsAt()),
+                "The ballot of %s was cast while the vote was not open.",
+                voterId);
+        findings.require(
+                ballot.revision() == 1 || vote.rules().changeOfVote() != ChangeOfVote.NONE,
+                "The ballot of %s replaces another, which the rules forbid.",
+                voterId);
+    }
+
+    private void checkEntry(RecordedBallot ballot) {
+        OptionalInt number = entries.explain(ballot.hash());
+        if (findings.require(
+                number.isPresent(),
+                "The ballot of %s is not in the log: it was changed or added.",
+                ballot.voterId())) {
+            replaced[number.getAsInt()] = ballot.revision() - 1;
+            findings.require(
+                    records.isOpenAt(number.getAsInt()),
+                    "The ballot of %s was logged while the vote was not open.",
+                    ballot.voterId());
+        }
+    }
+
+    private void count(UUID voterId, ReceiptFields receipt, BigInteger shown) {
+        Optional<BigInteger> frozen = electorate.frozenWeight(voterId);
+        if (!findings.require(
+                frozen.isPresent(), "%s has a ballot, and is not in the electorate.", voterId)) {
+            return;
+        }
+        BigInteger weight = frozen.get().subtract(takenBack.getOrDefault(voterId, BigInteger.ZERO));
+        BigInteger cast = receipt.ballot().weight();
+        findings.require(
+                shown.equals(weight),
+                "The ballot of %s has the weight %s; the electorate gives it %s.",
+                voterId,
+                shown,
+                weight);
+        findings.require(
+                cast.compareTo(weight) >= 0 && cast.compareTo(frozen.get()) <= 0,
+                "The receipt of %s has the weight %s; the electorate gives it %s.",
+                voterId,
+                cast,
+                weight);
+        switch (system.check(receipt.choice(), vote.frame().choices().size(), vote.rules())) {
+            case BallotCheck.Valid(Choice choice) -> {
+                if (weight.signum() > 0) {
+                    tally.add(choice, Count.ofOne(weight));
+                }
+            }
+            case BallotCheck.Invalid(Fault broken) ->
+                    findings.add("The ballot of %s is not valid: %s", voterId, broken.message());
+        }
+    }
+
+    /**
+     * The archive does not show replaced ballots. So each entry without content must be one that a
+     * later ballot says that it has replaced.
+     */
+    private void checkReplaced() {
+        long open = 0;
+        boolean inOrder = true;
+        for (int number = 0; number < replaced.length; number++) {
+            open += entries.isExplained(number) ? -replaced[number] : 1;
+            inOrder &= open >= 0;
+        }
+        findings.require(
+                open <= 0,
+                "The log has %d entries of this vote that the archive does not explain: a ballot was dropped, changed, or put back to an earlier one.",
+                open);
+        findings.require(inOrder, "A ballot replaces more ballots than the log has before it.");
+    }
+
+    private static String brief(JsonNode value) {
+        String text = value.toString();
+        return text.length() <= 200 ? text : text.substring(0, 200) + "…";
+    }
+}

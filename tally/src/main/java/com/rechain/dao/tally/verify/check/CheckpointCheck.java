@@ -1,0 +1,123 @@
+package com.rechain.dao.tally.verify.check;
+
+import com.rechain.dao.tally.log.MerkleProofs;
+import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.note.NoteKey;
+import com.rechain.dao.tally.note.SignedNote;
+import com.rechain.dao.tally.record.ArchiveFile;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks who has signed the archive's checkpoint, and that it continues an earlier one. */
+public final class CheckpointCheck {
+    private final Archive archive;
+    private final Findings findings;
+    private final List<NoteKey> keys = new ArrayList<>();
+    private final SignedNote note;
+    private final Checkpoint checkpoint;
+
+    public CheckpointCheck(Archive archive, Findings findings) {
+        this.archive = archive;
+        this.findings = findings;
+        archive.eachLine(
+                ArchiveFile.KEYS,
+                line -> keys.add(NoteKey.parse(line).orElseThrow(() -> notA("verifier key"))));
+        note =
+                archive.read(
+                        ArchiveFile.CHECKPOINT,
+                        text -> SignedNote.parse(text).orElseThrow(() -> notA("signed note")));
+        checkpoint =
+                archive.read(
+                        ArchiveFile.CHECKPOINT,
+                        _ -> Checkpoint.in(note).orElseThrow(() -> notA("checkpoint")));
+    }
+
+    public Checkpoint checkpoint() {
+        return checkpoint;
+    }
+
+    /** The keys that the platform publishes. */
+    public List<NoteKey> keys() {
+        return List.copyOf(keys);
+    }
+
+    /**
+     * @param trusted keys of the log that the reader got elsewhere; none to take those of the
+     *     archive
+     * @param witnesses each of them must have cosigned
+     */
+    public void signatures(List<NoteKey> trusted, List<NoteKey> witnesses) {
+        signer(note, trusted.isEmpty() ? keys : trusted)
+                .ifPresentOrElse(
+                        key ->
+                                findings.note(
+                                        "Checkpoint %d is signed by %s", checkpoint.size(), key),
+                        () ->
+                                findings.add(
+                                        "The checkpoint has no valid signature by a key %s.",
+                                        trusted.isEmpty() ? "of the platform" : "that you gave"));
+        for (NoteKey witness : witnesses) {
+            findings.require(
+                    note.signatureBy(witness.forCosignatures()).isPresent(),
+                    "The witness %s has not cosigned the checkpoint.",
+                    witness.name());
+        }
+    }
+
+    /** Checks that the log of the archive begins with all that an earlier checkpoint covered. */
+    public void continues(SignedNote earlierNote) {
+        Checkpoint earlier = Checkpoint.in(earlierNote).orElseThrow();
+        findings.require(
+                signer(earlierNote, keys).isPresent(),
+                "Your earlier checkpoint is not signed by a key that the platform publishes.");
+        if (!earlier.origin().equals(checkpoint.origin())) {
+            findings.note(
+                    "The log was restored from a backup since your checkpoint: %s is now %s.",
+                    earlier.origin(), checkpoint.origin());
+        }
+        if (earlier.size() > checkpoint.size()) {
+            findings.add(
+                    "The archive's checkpoint is stale: it has %d entries, and your earlier one has %d.",
+                    checkpoint.size(), earlier.size());
+            return;
+        }
+        List<byte[]> proof =
+                earlier.size() == checkpoint.size() || earlier.size() == 0
+                        ? List.of()
+                        : archive.read(
+                                ArchiveFile.CONSISTENCY, text -> proof(text, earlier.size()));
+        findings.require(
+                MerkleProofs.consistent(
+                        earlier.size(),
+                        earlier.rootHash(),
+                        checkpoint.size(),
+                        checkpoint.rootHash(),
+                        proof),
+                "The log has forked: it does not begin with the %d entries of your earlier checkpoint.",
+                earlier.size());
+    }
+
+    /** The one of {@code keys} that is named like the origin of a checkpoint, and has signed it. */
+    public static Optional<NoteKey> signer(SignedNote note, List<NoteKey> keys) {
+        return keys.stream()
+                .filter(key ->
+                        note.text().startsWith(key.name() + "\n")
+                                && note.signatureBy(key).isPresent())
+                .findFirst();
+    }
+
+    private static List<byte[]> proof(String text, long since) {
+        if (!text.startsWith("old " + since + "\n")) {
+            throw new IllegalArgumentException(
+                    "it has no proof for your checkpoint. Download the archive with ?since="
+                            + since);
+        }
+        return text.lines().skip(1).map(Base64.getDecoder()::decode).toList();
+    }
+
+    private static IllegalArgumentException notA(String what) {
+        return new IllegalArgumentException("this is no " + what);
+    }
+}

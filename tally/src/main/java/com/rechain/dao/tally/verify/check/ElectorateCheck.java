@@ -1,0 +1,164 @@
+package com.rechain.dao.tally.verify.check;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.log.MerkleTree;
+import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.VoteRecord;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Checks the electorate against its root, and finds the weight that each ballot must have. */
+public final class ElectorateCheck {
+    private final Findings findings;
+    private final Map<UUID, BigInteger> weights = new HashMap<>();
+    private final Map<UUID, Delegate> delegates = new HashMap<>();
+    private final List<DelegatedWeight> flows = new ArrayList<>();
+    private final MerkleTree tree = new MerkleTree();
+    private BigInteger total = BigInteger.ZERO;
+
+    /** What an entry says that it has received, and the flows that were read for it. */
+    private record Delegate(BigInteger received, String sourcesRoot, MerkleTree sources) {}
+
+    /**
+     * @param via the owner and all earlier delegates; the ballot of any of them takes it back
+     */
+    private record DelegatedWeight(List<UUID> via, UUID target, BigInteger amount) {}
+
+    private ElectorateCheck(Findings findings) {
+        this.findings = findings;
+    }
+
+    public static ElectorateCheck run(
+            Archive archive, ShownVote vote, RecordCheck records, Findings findings) {
+        ElectorateCheck check = new ElectorateCheck(findings);
+        archive.eachLine(ArchiveFile.ELECTORATE, check::readEntry);
+        findings.require(
+                check.root().equals(Fields.json(vote.document()).path("electorateRoot").asText()),
+                "The electorate is not the one that was frozen: a voter or a weight was changed, added or dropped.");
+        archive.eachLine(ArchiveFile.FLOWS, check::readFlow);
+        check.checkFlows();
+        archive.read(
+                ArchiveFile.RECORDS,
+                _ -> {
+                    records.all(VoteRecord.Kind.INVITEE_ADMITTED)
+                            .forEach(admitted -> check.admit(admitted.fields()));
+                    return check;
+                });
+        return check;
+    }
+
+    String root() {
+        return HexFormat.of().formatHex(tree.root());
+    }
+
+    /** The weight of a voter with all that was delegated; empty if the voter may not vote. */
+    Optional<BigInteger> frozenWeight(UUID voterId) {
+        return Optional.ofNullable(weights.get(voterId));
+    }
+
+    /** For each delegate, the weight that the ballots of {@code voters} have taken back. */
+    Map<UUID, BigInteger> takenBack(Set<UUID> voters) {
+        return flows.stream()
+                .filter(flow -> flow.via().stream().anyMatch(voters::contains))
+                .collect(
+                        Collectors.toMap(
+                                DelegatedWeight::target, DelegatedWeight::amount, BigInteger::add));
+    }
+
+    Eligible eligible(Set<UUID> voters, boolean countsRepresented) {
+        long represented =
+                flows.stream()
+                        .filter(flow ->
+                                countsRepresented
+                                        && voters.contains(flow.target())
+                                        && flow.via().stream().noneMatch(voters::contains))
+                        .map(flow -> flow.via().getFirst())
+                        .distinct()
+                        .count();
+        return new Eligible(total, tree.size(), represented);
+    }
+
+    private void readEntry(String line) {
+        JsonNode entry = Fields.json(line);
+        UUID voterId = Fields.id(entry, "voterId");
+        BigInteger own = Fields.weight(entry, "ownWeight");
+        BigInteger received = Fields.weight(entry, "receivedWeight");
+        tree.append(MerkleTree.leafHash(line.getBytes(UTF_8)));
+        total = total.add(own);
+        findings.require(
+                weights.put(voterId, own.add(received)) == null,
+                "Voter %s is twice in the electorate.",
+                voterId);
+        if (received.signum() > 0 || entry.has("sourcesRoot")) {
+            delegates.put(
+                    voterId,
+                    new Delegate(received, entry.path("sourcesRoot").asText(), new MerkleTree()));
+        }
+    }
+
+    private void readFlow(String line) {
+        JsonNode flow = Fields.json(line);
+        List<UUID> people = new ArrayList<>(List.of(Fields.id(flow, "ownerId")));
+        flow.path("path").forEach(hop -> people.add(Fields.id(hop, "delegateId")));
+        UUID target = people.removeLast();
+        Delegate delegate = delegates.get(target);
+        if (delegate == null || people.isEmpty()) {
+            findings.add("Weight flows to %s, who has received none in the electorate.", target);
+            return;
+        }
+        delegate.sources().append(MerkleTree.leafHash(line.getBytes(UTF_8)));
+        flows.add(new DelegatedWeight(people, target, Fields.weight(flow, "amount")));
+    }
+
+    private void checkFlows() {
+        Map<UUID, BigInteger> received = sums(DelegatedWeight::target);
+        delegates.forEach((id, delegate) ->
+                findings.require(
+                        delegate.received().equals(received.get(id))
+                                && delegate.sourcesRoot()
+                                        .equals(
+                                                HexFormat.of()
+                                                        .formatHex(delegate.sources().root())),
+                        "The delegations to %s are not those that were frozen.",
+                        id));
+        sums(flow -> flow.via().getFirst())
+                .forEach((owner, given) -> {
+                    BigInteger own =
+                            weights.getOrDefault(owner, BigInteger.ZERO)
+                                    .subtract(received.getOrDefault(owner, BigInteger.ZERO));
+                    findings.require(
+                            given.compareTo(own) <= 0,
+                            "Voter %s has delegated %s, and owns %s.",
+                            owner,
+                            given,
+                            own);
+                });
+    }
+
+    private Map<UUID, BigInteger> sums(Function<DelegatedWeight, UUID> by) {
+        return flows.stream()
+                .collect(Collectors.toMap(by, DelegatedWeight::amount, BigInteger::add));
+    }
+
+    /** An invited person votes with the account that has accepted the invitation. */
+    private void admit(JsonNode admitted) {
+        UUID voterId = Fields.id(admitted, "voterId");
+        BigInteger weight = weights.remove(Fields.id(admitted, "inviteeId"));
+        findings.require(
+                weight != null && weights.putIfAbsent(voterId, weight) == null,
+                "Voter %s was admitted without an open invitation, or had a vote already.",
+                voterId);
+    }
+}

@@ -1,0 +1,48 @@
+package com.rechain.dao.tally.verify.check;
+
+import java.io.PrintStream;
+import java.util.Locale;
+
+/** Prints and counts the discrepancies, and prints the progress. */
+public final class Findings {
+    private final PrintStream out;
+    private final PrintStream progress;
+    private long discrepancies;
+
+    public Findings(PrintStream out, PrintStream progress) {
+        this.out = out;
+        this.progress = progress;
+    }
+
+    /** Adds a discrepancy unless {@code holds}, and returns {@code holds}. */
+    public boolean require(boolean holds, String otherwise, Object... values) {
+        if (!holds) {
+            add(otherwise, values);
+        }
+        return holds;
+    }
+
+    public void add(String discrepancy, Object... values) {
+        discrepancies++;
+        out.println("WRONG  " + text(discrepancy, values));
+    }
+
+    /** Prints a fact that is no discrepancy. */
+    public void note(String fact, Object... values) {
+        out.println("       " + text(fact, values));
+    }
+
+    public void progress(String step, Object... values) {
+        progress.println(text(step, values));
+    }
+
+    public long discrepancies() {
+        return discrepancies;
+    }
+
+    /** Values come from the archive, which must not be able to write on the terminal. */
+    private static String text(String format, Object... values) {
+        return String.format(Locale.ROOT, format, values)
+                .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
+    }
+}

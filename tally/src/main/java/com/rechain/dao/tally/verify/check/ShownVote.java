@@ -1,0 +1,73 @@
+package com.rechain.dao.tally.verify.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.CertifiedResult;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.system.VotingSystem;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A vote as the platform shows it. The checks compare this with the log.
+ *
+ * @param outcome the outcome that lists show
+ * @param document the certified result, byte for byte
+ */
+public record ShownVote(
+        String title, String body, String outcome, CertifiedResult frame, String document) {
+
+    public static ShownVote read(Archive archive) {
+        JsonNode vote = archive.read(ArchiveFile.VOTE, ShownVote::ofKnownFormat);
+        Rules rules = archive.read(ArchiveFile.VOTE, _ -> rules(vote));
+        return archive.read(
+                ArchiveFile.RESULT,
+                document ->
+                        new ShownVote(
+                                vote.path("title").asText(),
+                                vote.path("body").asText(),
+                                vote.path("outcome").asText(),
+                                frame(Fields.texts(vote, "choices"), rules, Fields.json(document)),
+                                document));
+    }
+
+    public UUID id() {
+        return frame.proposalId();
+    }
+
+    Rules rules() {
+        return frame.rules();
+    }
+
+    private static JsonNode ofKnownFormat(String text) {
+        JsonNode vote = Fields.json(text);
+        if (vote.path("format").asInt() != ArchiveFile.FORMAT) {
+            throw new IllegalArgumentException(
+                    "its format is "
+                            + vote.path("format")
+                            + ", which needs another version of this program");
+        }
+        return vote;
+    }
+
+    private static Rules rules(JsonNode vote) {
+        if (Rules.parse(vote.path("rules")) instanceof Parsed.Accepted<Rules>(Rules rules)
+                && VotingSystem.of(rules.system()).checkOptions(vote.path("choices").size(), rules)
+                        instanceof Parsed.Accepted<Integer>) {
+            return rules;
+        }
+        throw new IllegalArgumentException("its rules are not valid for its choices");
+    }
+
+    private static CertifiedResult frame(List<String> choices, Rules rules, JsonNode result) {
+        return new CertifiedResult(
+                Fields.id(result, "proposalId"),
+                Fields.id(result, "spaceId"),
+                choices,
+                rules,
+                Fields.instant(result, "startsAt"),
+                Fields.instant(result, "endsAt"),
+                Fields.instant(result, "scheduledEndsAt"));
+    }
+}

@@ -1,0 +1,89 @@
+package com.rechain.dao.tally.verify.check;
+
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.log.MultiProof;
+import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.record.ArchiveFile;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+
+/** The entries of one vote in the log, and which of them a record or a ballot has explained. */
+public final class VoteEntries {
+    private static final Pattern LINE = Pattern.compile("(0|[1-9][0-9]{0,17}) ([0-9a-f]{64})");
+
+    /** From the hash of an entry to its number within the vote. */
+    private final Map<String, Integer> numbers = new HashMap<>();
+
+    private final BitSet explained = new BitSet();
+    private int count;
+
+    private VoteEntries() {}
+
+    /** Reads the entries, and checks that the checkpoint covers them. */
+    public static VoteEntries check(
+            Archive archive, UUID proposalId, Checkpoint checkpoint, Findings findings) {
+        VoteEntries entries = new VoteEntries();
+        LongStream.Builder positions = LongStream.builder();
+        List<String> hashes = new ArrayList<>();
+        archive.eachLine(
+                ArchiveFile.ENTRIES,
+                line -> {
+                    Matcher parts = LINE.matcher(line);
+                    if (!parts.matches()) {
+                        throw new IllegalArgumentException("a position and a hash are expected");
+                    }
+                    positions.add(Long.parseLong(parts.group(1)));
+                    hashes.add(parts.group(2));
+                    findings.require(
+                            entries.numbers.put(hashes.getLast(), entries.count++) == null,
+                            "The log has %s twice.",
+                            hashes.getLast());
+                });
+        List<byte[]> proof = new ArrayList<>();
+        archive.eachLine(
+                ArchiveFile.INCLUSION, line -> proof.add(Base64.getDecoder().decode(line)));
+        Optional<byte[]> root =
+                MultiProof.root(
+                        checkpoint.size(),
+                        positions.build().toArray(),
+                        n -> new LogEntry(proposalId, hashes.get(n)).leafHash(),
+                        proof.iterator());
+        findings.require(
+                root.filter(found -> Arrays.equals(found, checkpoint.rootHash())).isPresent(),
+                "The entries of this vote are not those that the checkpoint covers: one was changed, moved, added or dropped.");
+        return entries;
+    }
+
+    public boolean has(String hash) {
+        return numbers.containsKey(hash);
+    }
+
+    /** Notes that the content of an entry is known. Returns its number within the vote. */
+    OptionalInt explain(String hash) {
+        Integer number = numbers.get(hash);
+        if (number == null) {
+            return OptionalInt.empty();
+        }
+        explained.set(number);
+        return OptionalInt.of(number);
+    }
+
+    boolean isExplained(int number) {
+        return explained.get(number);
+    }
+
+    int count() {
+        return count;
+    }
+}
