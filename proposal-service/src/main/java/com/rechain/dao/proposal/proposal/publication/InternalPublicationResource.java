@@ -36,4 +36,18 @@ public class InternalPublicationResource {
                                 PlatformProblem.NOT_FOUND.with(
                                         "There is no published, undecided proposal with this id.")));
     }
+
+    /** For the archive of a vote. */
+    @GET
+    @Path("/wording")
+    @Operation(hidden = true)
+    public Response wording(@PathParam("id") UUID id) {
+        return publications
+                .wording(id)
+                .map(wording -> Response.ok(wording).build())
+                .orElseGet(() ->
+                        ProblemResponses.of(
+                                PlatformProblem.NOT_FOUND.with(
+                                        "There is no published proposal with this id.")));
+    }
 }

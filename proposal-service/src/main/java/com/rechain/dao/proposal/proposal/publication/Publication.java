@@ -8,6 +8,7 @@ import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
 import com.rechain.dao.proposal.proposal.content.WeightAmounts;
 import com.rechain.dao.proposal.proposal.content.Wording;
+import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.rules.Rules;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +23,7 @@ public record Publication(
         long number,
         UUID authorId,
         String title,
+        String bodyHash,
         String kind,
         String system,
         List<String> choices,
@@ -53,6 +55,7 @@ public record Publication(
                 identity.number(),
                 identity.authorId(),
                 wording.title(),
+                Sha256.hex(wording.body()),
                 row.kind(),
                 wording.system(),
                 wording.choices(),

@@ -1,5 +1,6 @@
 package com.rechain.dao.proposal.proposal.publication;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.Sql;
@@ -31,6 +32,24 @@ public class PublicationService {
         return ProposalRows.find(primary, id)
                 .filter(PublicationService::isUndecided)
                 .map(Publication::of);
+    }
+
+    /** What people read of a published proposal. */
+    public record PublishedWording(
+            String title, String body, List<String> choices, JsonNode rules) {}
+
+    /** The wording of a published proposal, also after its vote. */
+    Optional<PublishedWording> wording(UUID id) {
+        return ProposalRows.find(primary, id)
+                .filter(row -> row.milestones().publishedAt() != null)
+                .map(row -> {
+                    Publication published = Publication.of(row);
+                    return new PublishedWording(
+                            published.title(),
+                            row.wording().body(),
+                            published.choices(),
+                            published.rules());
+                });
     }
 
     /** What a list shows of a published proposal. */

@@ -15,6 +15,7 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.proposal.FakeServiceEvents;
+import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
@@ -76,6 +77,7 @@ class PublicationIT {
         voting.certified(id, space.id(), "DEFEATED", now.plusMillis(2));
         expectState(id, "DEFEATED");
         publication(id).then().statusCode(404);
+        assertThat(published).contains(Sha256.hex(wording(id).<String>path("body")));
     }
 
     @Test
@@ -84,6 +86,7 @@ class PublicationIT {
 
         publication(aDraft(space.id(), space.aMember(5))).then().statusCode(404);
         publication(Ids.next()).then().statusCode(404);
+        wording(aDraft(space.id(), space.aMember(5))).then().statusCode(404);
     }
 
     @Test
@@ -113,5 +116,10 @@ class PublicationIT {
     private Response publication(UUID id) {
         return given().header(InternalOnly.SECRET_HEADER, backing.secrets().value("internal"))
                 .get(PATH, id);
+    }
+
+    private Response wording(UUID id) {
+        return given().header(InternalOnly.SECRET_HEADER, backing.secrets().value("internal"))
+                .get(PATH + "/wording", id);
     }
 }
