@@ -130,6 +130,8 @@ x-voting: &voting
   DAO_STREAMS_MOST: ${DAO_STREAMS_MOST:-5000}
   DAO_BALLOTS_WRITERS:
   DAO_OUTBOX_RELAYS:
+  DAO_PUBLIC_LOG_SECRET:
+  DAO_PUBLIC_LOG_WITNESSES:
 
 x-notifications: &notifications
   DAO_DB_PRIMARY_URL: jdbc:mysql://mysql-primary:3306/notifications

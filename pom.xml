@@ -123,6 +123,7 @@
         <enforcer.version>3.6.2</enforcer.version>
         <dependency-plugin.version>3.9.0</dependency-plugin.version>
         <cyclonedx.version>2.9.1</cyclonedx.version>
+        <shade.skip>false</shade.skip>
         <jandex.version>3.5.2</jandex.version>
     </properties>
 
@@ -493,6 +494,11 @@
                     <version>${dependency-plugin.version}</version>
                 </plugin>
                 <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-shade-plugin</artifactId>
+                    <version>3.6.2</version>
+                </plugin>
+                <plugin>
                     <groupId>io.smallrye</groupId>
                     <artifactId>jandex-maven-plugin</artifactId>
                     <version>${jandex.version}</version>
@@ -673,6 +679,7 @@
                 <jandex.skip>true</jandex.skip>
                 <quarkus.build.skip>true</quarkus.build.skip>
                 <cyclonedx.skip>true</cyclonedx.skip>
+                <shade.skip>true</shade.skip>
                 <mdep.skip>true</mdep.skip>
                 <mdep.analyze.skip>true</mdep.analyze.skip>
                 <spotless.check.skip>true</spotless.check.skip>

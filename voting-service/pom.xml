@@ -31,6 +31,11 @@
             <groupId>com.rechain.dao</groupId>
             <artifactId>tally</artifactId>
         </dependency>
+        <dependency>
+            <!-- Signs receipts. -->
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcprov-jdk18on</artifactId>
+        </dependency>
 
         <dependency>
             <groupId>com.rechain.dao</groupId>

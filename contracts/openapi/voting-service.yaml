@@ -1049,6 +1049,37 @@ components:
       format: date-time
       examples:
       - 2022-03-10T16:15:50Z
+    ListedVoter:
+      type: object
+      required:
+      - userId
+      - ownWeight
+      - receivedWeight
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        ownWeight:
+          $ref: "#/components/schemas/WholeNumber"
+        receivedWeight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: What others had delegated at the start
+    LogKeys:
+      type: object
+      required:
+      - checkpoints
+      - receipts
+      properties:
+        checkpoints:
+          type: array
+          items:
+            $ref: "#/components/schemas/PublishedKey"
+          description: "Those that sign or have signed checkpoints, oldest first.\
+            \ Each is named like its origin"
+        receipts:
+          type: array
+          items:
+            $ref: "#/components/schemas/PublishedKey"
+          description: "Those that sign or have signed receipts, oldest first"
     MyBallot:
       type: object
       required:
@@ -1062,6 +1093,7 @@ components:
       - ballotHash
       - castAt
       - receipt
+      - receiptSignature
       properties:
         proposalId:
           $ref: "#/components/schemas/UUID"
@@ -1092,6 +1124,9 @@ components:
         receipt:
           $ref: "#/components/schemas/Receipt"
           type: object
+        receiptSignature:
+          type: string
+          description: "The signature of the receipt, by a key of /log/keys"
     MyVote:
       type: object
       required:
@@ -1139,6 +1174,20 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Flow"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    PageListedVoter:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ListedVoter"
         nextCursor:
           type:
           - string
@@ -1274,6 +1323,22 @@ components:
           $ref: "#/components/schemas/Sha256"
           description: The SHA-256 of the ballot as it was recorded
         castAt:
+          $ref: "#/components/schemas/Instant"
+    PublishedKey:
+      type: object
+      required:
+      - key
+      - fromSize
+      - since
+      properties:
+        key:
+          type: string
+          description: "A verifier key of C2SP signed-note: name+id+key"
+        fromSize:
+          type: integer
+          format: int64
+          description: The number of entries when it was published
+        since:
           $ref: "#/components/schemas/Instant"
     Receipt:
       type: object
@@ -1675,6 +1740,7 @@ components:
       scheme: bearer
       bearerFormat: JWT
 tags:
+- name: log
 - name: votes
 paths:
   /api/v1/proposals/{id}/ballot:
@@ -1952,12 +2018,22 @@ paths:
         "200":
           description: "The receipt of a ballot that replaced another one, or was\
             \ already stored"
+          headers:
+            Receipt-Signature:
+              description: "The signature of the receipt, by a key of /log/keys"
+              schema:
+                type: string
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/Receipt"
         "201":
           description: The receipt of a first ballot
+          headers:
+            Receipt-Signature:
+              description: "The signature of the receipt, by a key of /log/keys"
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -2549,6 +2625,122 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/ballots/export/archive:
+    get:
+      summary: "All that is needed to verify a closed vote, as one file"
+      description: "The text, the rules, the electorate, the ballots that count, the\
+        \ result, and their proofs from the public log. `./dao verify` checks it.\
+        \ docs/formats/archive.md describes it."
+      operationId: exportArchive
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - description: The size of an earlier checkpoint. The archive then proves that
+          the log continues it.
+        name: since
+        in: query
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
+      responses:
+        "200":
+          description: The archive
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it; result-not-ready,\
+            \ with endsAt; no-result: the vote was canceled"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                result-not-ready:
+                  value:
+                    type: urn:rechain-dao:problem:result-not-ready
+                    title: There is no certified result yet
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: result-not-ready
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                no-result:
+                  value:
+                    type: urn:rechain-dao:problem:no-result
+                    title: A canceled vote has no result
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: no-result
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "423":
+          description: "result-sealed: hidden until voting closes, and not certified\
+            \ yet"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                result-sealed:
+                  value:
+                    type: urn:rechain-dao:problem:result-sealed
+                    title: Hidden until voting closes
+                    status: 423
+                    detail: Explains what is wrong with this request.
+                    code: result-sealed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the result is not in the log yet; repeat the\
+            \ request after Retry-After"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /api/v1/proposals/{id}/ballots/export/checksum:
     get:
       summary: The SHA-256 of the exported ballots
@@ -2764,6 +2956,73 @@ paths:
                     traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
           description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/electorate/voters:
+    get:
+      summary: "Who may vote, each with the weight from the start"
+      description: Sorted by id. Invited people are listed once they have accepted
+        the invitation.
+      operationId: voters
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      responses:
+        "200":
+          description: A page of voters
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageListedVoter"
+        "400":
+          description: "malformed-request: limit or cursor"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, you may not see it, or its vote\
+            \ has not started"
           content:
             application/problem+json:
               schema:
@@ -4488,6 +4747,224 @@ paths:
                     status: 400
                     detail: Explains what is wrong with this request.
                     code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /log/checkpoint:
+    get:
+      summary: The newest checkpoint of the public log
+      description: "A signed note, as C2SP tlog-checkpoint describes it. docs/formats/log.md\
+        \ explains the log."
+      operationId: logCheckpoint
+      tags:
+      - log
+      responses:
+        "200":
+          description: The checkpoint
+          content:
+            text/plain:
+              schema:
+                type: string
+        "404":
+          description: "not-found: the log is just beginning"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /log/keys:
+    get:
+      summary: "The public keys of checkpoints and receipts, also the earlier ones"
+      operationId: logKeys
+      tags:
+      - log
+      responses:
+        "200":
+          description: The keys
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LogKeys"
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /log/proof/{id}/{hash}:
+    get:
+      summary: The proof that a ballot or another record is in the log
+      description: "A checkpoint with the audit path, as C2SP tlog-proof describes\
+        \ it. It exists about a second after the receipt."
+      operationId: logProof
+      tags:
+      - log
+      parameters:
+      - description: The ballotHash of the receipt
+        name: hash
+        in: path
+        required: true
+        schema:
+          type: string
+      - description: The proposalId of the receipt
+        name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The proof
+          content:
+            text/plain:
+              schema:
+                type: string
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: it is not in the log, or not yet"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /log/tile/{level}/{index}:
+    get:
+      summary: "A tile of hashes or entries, as C2SP tlog-tiles describes it"
+      operationId: logTile
+      tags:
+      - log
+      parameters:
+      - description: "Such as `000`, `x001/234` or `000.p/5`; its slashes are not\
+          \ escaped"
+        name: index
+        in: path
+        required: true
+        schema:
+          type: string
+          pattern: .+
+      - description: "0 to 7, or `entries`"
+        name: level
+        in: path
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The tile
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: the log has no such tile"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /log/witnessed:
+    get:
+      summary: The newest checkpoint that witnesses have cosigned
+      operationId: witnessedCheckpoint
+      tags:
+      - log
+      responses:
+        "200":
+          description: The checkpoint
+          content:
+            text/plain:
+              schema:
+                type: string
+        "404":
+          description: "not-found: no witness has cosigned"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
                     traceId: 0af7651916cd43dd8448eb211c80319c
         default:
           description: Any other error

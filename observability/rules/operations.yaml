@@ -10,6 +10,24 @@ groups:
           summary: A recount differs from the counters; a result is held back
           description: "On {{ $labels.instance }}, the ballots of a vote do not match its counters. The result is not published."
           runbook: docs/runbooks/tally-held.md
+      - alert: DaoLogBehind
+        expr: max(dao_log_oldest_age_seconds) > 30
+        for: 2m
+        labels:
+          severity: ticket
+        annotations:
+          summary: Ballots wait for their place in the public log
+          description: "The oldest entry has been waiting for {{ $value | humanizeDuration }}."
+          runbook: docs/runbooks/public-log.md
+      - alert: DaoWitnessFails
+        expr: max(dao_log_witnesses_failing) > 0
+        for: 15m
+        labels:
+          severity: ticket
+        annotations:
+          summary: A witness does not cosign the public log
+          description: "{{ $value }} witnesses do not cosign. The log of voting-service says why."
+          runbook: docs/runbooks/public-log.md
       - alert: DaoVotesTurnedAway
         expr: sum(rate(dao_ballots_total{outcome=~"overloaded|unavailable"}[5m])) > 0
         for: 2m

@@ -26,6 +26,50 @@ tests:
           - labels: '{severity="page"}'
             value: 1
 
+  - name: entries get their place in the log at once
+    interval: 1m
+    input_series:
+      - series: dao_log_oldest_age_seconds{application="voting-service", instance="v:9000"}
+        values: 1x20
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoLogBehind", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+
+  - name: the log does not grow
+    interval: 1m
+    input_series:
+      - series: dao_log_oldest_age_seconds{application="voting-service", instance="v:9000"}
+        values: 0+60x20
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoLogBehind", alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{severity="ticket"}'
+            value: 1
+
+  - name: a witness is away for a moment
+    interval: 1m
+    input_series:
+      - series: dao_log_witnesses_failing{application="voting-service", instance="v:9000"}
+        values: 0x15 1x5
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoWitnessFails", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+
+  - name: a witness keeps refusing
+    interval: 1m
+    input_series:
+      - series: dao_log_witnesses_failing{application="voting-service", instance="v:9000"}
+        values: 1x20
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoWitnessFails", alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{severity="ticket"}'
+            value: 1
+
   - name: ballots are accepted and repeated
     interval: 1m
     input_series:

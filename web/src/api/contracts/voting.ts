@@ -103,6 +103,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/proposals/{id}/ballots/export/archive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * All that is needed to verify a closed vote, as one file
+         * @description The text, the rules, the electorate, the ballots that count, the result, and their proofs from the public log. `./dao verify` checks it. docs/formats/archive.md describes it.
+         */
+        get: operations["exportArchive"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/proposals/{id}/ballots/export/checksum": {
         parameters: {
             query?: never;
@@ -192,6 +212,26 @@ export interface paths {
         };
         /** The weight that a voter received, delegation by delegation */
         get: operations["receivedWeight"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/proposals/{id}/electorate/voters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Who may vote, each with the weight from the start
+         * @description Sorted by id. Invited people are listed once they have accepted the invitation.
+         */
+        get: operations["voters"];
         put?: never;
         post?: never;
         delete?: never;
@@ -394,6 +434,97 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/log/checkpoint": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The newest checkpoint of the public log
+         * @description A signed note, as C2SP tlog-checkpoint describes it. docs/formats/log.md explains the log.
+         */
+        get: operations["logCheckpoint"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/log/keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The public keys of checkpoints and receipts, also the earlier ones */
+        get: operations["logKeys"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/log/proof/{id}/{hash}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The proof that a ballot or another record is in the log
+         * @description A checkpoint with the audit path, as C2SP tlog-proof describes it. It exists about a second after the receipt.
+         */
+        get: operations["logProof"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/log/tile/{level}/{index}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A tile of hashes or entries, as C2SP tlog-tiles describes it */
+        get: operations["logTile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/log/witnessed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The newest checkpoint that witnesses have cosigned */
+        get: operations["witnessedCheckpoint"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -565,6 +696,18 @@ export interface components {
          * @example 2022-03-10T16:15:50Z
          */
         Instant: string;
+        ListedVoter: {
+            ownWeight: components["schemas"]["WholeNumber"];
+            /** @description What others had delegated at the start */
+            receivedWeight: components["schemas"]["WholeNumber"];
+            userId: components["schemas"]["UUID"];
+        };
+        LogKeys: {
+            /** @description Those that sign or have signed checkpoints, oldest first. Each is named like its origin */
+            checkpoints: components["schemas"]["PublishedKey"][];
+            /** @description Those that sign or have signed receipts, oldest first */
+            receipts: components["schemas"]["PublishedKey"][];
+        };
         /**
          * @description What a bar measures: weight cast, in favour, against, for or abstaining, for or against, all that is eligible; or the number of voters (TURNOUT), also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED)
          * @enum {string}
@@ -580,6 +723,8 @@ export interface components {
             proposalId: components["schemas"]["UUID"];
             reason: string | null;
             receipt: components["schemas"]["Receipt"];
+            /** @description The signature of the receipt, by a key of /log/keys */
+            receiptSignature: string;
             /**
              * Format: int32
              * @description Counts the voter's ballots on this proposal, from 1
@@ -642,6 +787,10 @@ export interface components {
         };
         PageFlow: {
             items: components["schemas"]["Flow"][];
+            nextCursor: string | null;
+        };
+        PageListedVoter: {
+            items: components["schemas"]["ListedVoter"][];
             nextCursor: string | null;
         };
         PageMyBallot: {
@@ -751,6 +900,16 @@ export interface components {
             voterId: components["schemas"]["UUID"];
             /** @description The weight that it has now */
             weight: components["schemas"]["WholeNumber"];
+        };
+        PublishedKey: {
+            /**
+             * Format: int64
+             * @description The number of entries when it was published
+             */
+            fromSize: number;
+            /** @description A verifier key of C2SP signed-note: name+id+key */
+            key: string;
+            since: components["schemas"]["Instant"];
         };
         /** @description The weight that wins a seat */
         QuotaStep: {
@@ -1147,6 +1306,8 @@ export interface operations {
             /** @description The receipt of a ballot that replaced another one, or was already stored */
             200: {
                 headers: {
+                    /** @description The signature of the receipt, by a key of /log/keys */
+                    "Receipt-Signature"?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -1156,6 +1317,8 @@ export interface operations {
             /** @description The receipt of a first ballot */
             201: {
                 headers: {
+                    /** @description The signature of the receipt, by a key of /log/keys */
+                    "Receipt-Signature"?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -1276,6 +1439,31 @@ export interface operations {
             };
         };
     };
+    exportArchive: {
+        parameters: {
+            query?: {
+                /** @description The size of an earlier checkpoint. The archive then proves that the log continues it. */
+                since?: number;
+            };
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The archive */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+        };
+    };
     ballotsChecksum: {
         parameters: {
             query?: {
@@ -1391,6 +1579,31 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PageFlow"];
+                };
+            };
+        };
+    };
+    voters: {
+        parameters: {
+            query?: {
+                cursor?: string;
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of voters */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PageListedVoter"];
                 };
             };
         };
@@ -1631,6 +1844,116 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["VoteSummaryList"];
+                };
+            };
+        };
+    };
+    logCheckpoint: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The checkpoint */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/plain": string;
+                };
+            };
+        };
+    };
+    logKeys: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The keys */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LogKeys"];
+                };
+            };
+        };
+    };
+    logProof: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The ballotHash of the receipt */
+                hash: string;
+                /** @description The proposalId of the receipt */
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The proof */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/plain": string;
+                };
+            };
+        };
+    };
+    logTile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Such as `000`, `x001/234` or `000.p/5`; its slashes are not escaped */
+                index: string;
+                /** @description 0 to 7, or `entries` */
+                level: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The tile */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+        };
+    };
+    witnessedCheckpoint: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The checkpoint */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/plain": string;
                 };
             };
         };

@@ -150,6 +150,7 @@ final class PlatformRestore implements AutoCloseable {
         // What was restored is from before its own backup was stored.
         LastBackupTime.note(settings.schemas(), Instant.parse(plan.manifest().takenAt()));
         for (SchemaRestore schema : schemas.sequencedValues().reversed()) {
+            schema.endLogOrigin();
             schema.finish();
         }
     }

@@ -15,6 +15,7 @@
  *       counters, and {@link com.rechain.dao.voting.stream.LiveVotes} sends it to those who watch.
  *   <li>{@link com.rechain.dao.voting.result.VoteCloser} counts all ballots again after the end,
  *       compares with the counters and certifies the result.
+ *   <li>Each of these steps goes into the public log: see {@link com.rechain.dao.voting.log}.
  * </ol>
  *
  * <p>The reasons for this design are in docs/adr/0012-vote-path.md.

@@ -28,6 +28,8 @@ public final class SchemaRestore implements AutoCloseable {
                     SchemaSnapshot.HISTORY,
                     "heartbeat",
                     "installation",
+                    "log_head",
+                    "log_key",
                     "outbox_lease",
                     "proposal_sort_counter",
                     "signing_key",
@@ -151,6 +153,16 @@ public final class SchemaRestore implements AutoCloseable {
             connection.commit();
         }
         connection.setAutoCommit(true);
+    }
+
+    /**
+     * Lets the public log go on under a new origin. The old one may have signed entries that the
+     * backup lacks, and must never sign others in their place.
+     */
+    public void endLogOrigin() throws SQLException {
+        if (tables().contains("log_head")) {
+            execute("UPDATE log_head SET checkpoint = NULL, lease_until = NULL WHERE lane = 0");
+        }
     }
 
     /** Makes the schema usable, with one atomic statement. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "CI runs on Linux")
 class CiRunTest {
     private static final String PRESENT =
-            "mvn setsid ps curl shellcheck nginx postfix promtool amtool npm chromium firefox-esr docker k6 timeout";
+            "mvn setsid ps curl shellcheck nginx postfix promtool amtool npm ssh-agent chromium firefox-esr docker k6 timeout";
     private static final List<String> ALWAYS =
             List.of("test --strict", "test --strict --integration");
 
@@ -32,6 +32,8 @@ class CiRunTest {
         Files.copy(
                 Path.of("../.ci/run"), Files.createDirectories(root.resolve(".ci")).resolve("run"));
         script(root.resolve("dao"), "echo \"$*\" >>calls");
+        Path tests = Files.createDirectories(root.resolve("voting-service/src/test"));
+        script(tests.resolve("install-log-peers"), "true");
         for (String program : PRESENT.split(" ", -1)) {
             script(bin.resolve(program), "true");
         }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 record Person(Role role, String id, String handle, ApiClient api) {
     /** What paths begin with that are not below {@link ContractRoutes#PREFIX}. */
-    private static final List<String> ELSEWHERE = List.of("/.", "/images/", "/files/");
+    private static final List<String> ELSEWHERE = List.of("/.", "/images/", "/files/", "/log/");
 
     /** Registers a person who is to have this role. Anonymous callers get no account. */
     static Person register(Role role) {

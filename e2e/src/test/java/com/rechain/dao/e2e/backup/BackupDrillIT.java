@@ -12,6 +12,7 @@ import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Picture;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
+import com.rechain.dao.e2e.support.Verifier;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.test.folder.DaoRoot;
@@ -69,6 +70,7 @@ class BackupDrillIT {
         JsonNode receipt = receipt(ended, community.owner());
         List<JsonNode> receipts = receipts(running, voters.subList(0, 2));
         byte[] image = picture.bytes();
+        Path earlier = Files.writeString(folder.resolve("checkpoint"), checkpoint());
 
         CompletableFuture<Integer> backup =
                 CompletableFuture.supplyAsync(() -> program("backup", file()));
@@ -99,6 +101,8 @@ class BackupDrillIT {
         assertThat(running.result().text("outcome")).isEqualTo("SUCCEEDED");
         assertThat(Vote.scores(running.tally()))
                 .containsExactly(Integer.toString(ENOUGH), "0", "0");
+        assertThat(Verifier.verify(running, "--checkpoint", earlier.toString()))
+                .contains("The log was restored from a backup", "VERIFIED");
     }
 
     /** A vote that all three services know to have ended, on a proposal with a picture. */
@@ -118,6 +122,10 @@ class BackupDrillIT {
         }
         vote.awaitState("COMPLETED");
         return vote;
+    }
+
+    private static String checkpoint() {
+        return Platform.anyone().get("/log/checkpoint").orFail().body();
     }
 
     private static String text(Vote vote) {

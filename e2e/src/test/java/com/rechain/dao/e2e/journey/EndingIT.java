@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
+import com.rechain.dao.e2e.support.Verifier;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.test.backing.SkippedInContainers;
@@ -35,6 +36,7 @@ class EndingIT {
         assertThat(proposal.text("scheduledEndsAt")).isEqualTo(scheduled);
         assertThat(Instant.parse(proposal.text("endsAt"))).isBefore(Instant.parse(scheduled));
         assertThat(proposal.text("outcome")).isEqualTo("SUCCEEDED");
+        assertThat(Verifier.verify(vote)).contains("VERIFIED");
     }
 
     @Test

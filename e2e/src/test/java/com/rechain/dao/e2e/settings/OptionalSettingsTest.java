@@ -28,7 +28,7 @@ class OptionalSettingsTest {
 
     /** Settings of the load lab, and of a Redis other than that of compose.yaml. */
     private static final Pattern NOT_FOR_COMPOSE =
-            Pattern.compile("DAO_PERF_.*|DAO_REDIS_(MODE|MASTER_NAME)");
+            Pattern.compile("DAO_PERF_.*|DAO_TOKEN|DAO_REDIS_(MODE|MASTER_NAME)");
 
     private static final Map<String, String> LISTED = SettingsList.read("optional.txt");
 

@@ -22,7 +22,7 @@ public interface CacheConfig {
     @WithDefault("512K")
     MemorySize largestBody();
 
-    /** The longest time that a response is fresh, even if the service allows more. */
+    /** The longest time that a response is fresh, unless the service calls it immutable. */
     @WithDefault("PT10S")
     Duration longestFresh();
 

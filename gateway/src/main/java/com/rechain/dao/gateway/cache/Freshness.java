@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Freshness(long age, long fresh, long stale, long onError) {
     private static final int SECOND = 1_000;
+    private static final Duration LONGEST_IMMUTABLE = Duration.ofDays(365);
     private static final Set<String> IN_THE_KEY =
             Set.of("accept-encoding", "authorization", "freshness-token", "cookie", "origin");
 
@@ -47,7 +48,8 @@ record Freshness(long age, long fresh, long stale, long onError) {
         if (!directives.isPublic || directives.forbidden) {
             return null;
         }
-        Duration longest = negative ? config.longestNegative() : config.longestFresh();
+        Duration ofContent = directives.immutable ? LONGEST_IMMUTABLE : config.longestFresh();
+        Duration longest = negative ? config.longestNegative() : ofContent;
         long fresh =
                 millis(directives.shared >= 0 ? directives.shared : directives.maxAge, longest);
         boolean neverStale = negative || directives.mustRevalidate;
@@ -94,6 +96,7 @@ record Freshness(long age, long fresh, long stale, long onError) {
     /** The relevant directives of {@code Cache-Control}; if one is repeated, the first counts. */
     private static final class Directives {
         private boolean isPublic;
+        private boolean immutable;
         private boolean forbidden;
         private boolean mustRevalidate;
         private long shared = -1;
@@ -117,6 +120,7 @@ record Freshness(long age, long fresh, long stale, long onError) {
             String value = equals < 0 ? null : directive.substring(equals + 1).replace("\"", "");
             switch (name.trim().toLowerCase(Locale.ROOT)) {
                 case "public" -> isPublic = true;
+                case "immutable" -> immutable = true;
                 case "must-revalidate", "proxy-revalidate" -> mustRevalidate = true;
                 case "s-maxage" -> {
                     shared = first(shared, value);

@@ -40,7 +40,8 @@ class FreshnessTest {
                 "public, s-maxage=\"3\"|3000",
                 "public, s-maxage=2, s-maxage=9|2000",
                 "public, s-maxage=99999999999999999999|60000",
-                "public, max-age=3600|60000"
+                "public, max-age=3600|60000",
+                "public, max-age=31536000, immutable|31536000000"
             })
     void howLongItIsFresh(String cacheControl, long fresh) {
         Freshness freshness = Freshness.of(200, cacheControl(cacheControl), CONFIG);

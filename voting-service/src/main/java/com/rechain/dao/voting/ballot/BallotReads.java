@@ -7,6 +7,7 @@ import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.log.LogSigner;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -57,8 +58,10 @@ public class BallotReads {
 
     private final PrimaryFirstReads reads;
     private final ReplicaReads replica;
+    private final LogSigner signer;
 
-    BallotReads(PrimaryFirstReads reads, ReplicaReads replica) {
+    BallotReads(PrimaryFirstReads reads, ReplicaReads replica, LogSigner signer) {
+        this.signer = signer;
         this.reads = reads;
         this.replica = replica;
     }
@@ -68,7 +71,7 @@ public class BallotReads {
             try (PreparedStatement select = connection.prepareStatement(MINE)) {
                 Columns.set(select, 1, box.proposalId());
                 Columns.set(select, 2, voterId);
-                return rows(select).stream().map(Listed::ballot).findFirst();
+                return rows(select).stream().map(this::withReceipt).findFirst();
             }
         });
     }
@@ -77,18 +80,18 @@ public class BallotReads {
     public Page<PublicBallot> ofProposal(Box box, int limit, @Nullable String cursor) {
         List<Listed> rows = page(OF_PROPOSAL, box.proposalId(), limit, cursor);
         return Page.of(rows, limit, last -> Cursor.encode(last.place(), last.ballot().voterId()))
-                .map(row -> withoutReceipt(row.ballot()));
+                .map(Listed::ballot);
     }
 
     /** Current ballots of a voter, sorted by the first ballot on each proposal, newest first. */
     public Page<MyBallot> ofVoter(UUID voterId, int limit, @Nullable String cursor) {
         List<Listed> rows = page(OF_VOTER, voterId, limit, cursor);
-        return Page.of(rows, limit, last -> Cursor.encode(last.place(), last.ballot().proposalId()))
-                .map(Listed::ballot);
+        return Page.of(rows, limit, last -> Cursor.encode(last.place(), last.proposalId()))
+                .map(this::withReceipt);
     }
 
     /** A ballot and the instant by which it is sorted. */
-    private record Listed(MyBallot ballot, Instant place) {}
+    private record Listed(UUID proposalId, PublicBallot ballot, String receipt, Instant place) {}
 
     private List<Listed> page(String sql, UUID of, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
@@ -114,15 +117,19 @@ public class BallotReads {
         List<Listed> ballots = new ArrayList<>();
         try (ResultSet row = select.executeQuery()) {
             while (row.next()) {
-                ballots.add(new Listed(ballot(row), Columns.instant(row, 11)));
+                ballots.add(
+                        new Listed(
+                                Columns.id(row, 1),
+                                ballot(row),
+                                row.getString(9),
+                                Columns.instant(row, 11)));
             }
         }
         return ballots;
     }
 
-    private static MyBallot ballot(ResultSet row) throws SQLException {
-        return new MyBallot(
-                Columns.id(row, 1),
+    private static PublicBallot ballot(ResultSet row) throws SQLException {
+        return new PublicBallot(
                 Columns.id(row, 2),
                 row.getInt(3),
                 row.getString(4),
@@ -130,12 +137,13 @@ public class BallotReads {
                 row.getString(5),
                 row.getString(10),
                 row.getString(6).toLowerCase(Locale.ROOT),
-                Columns.instant(row, 7),
-                row.getString(9));
+                Columns.instant(row, 7));
     }
 
-    private static PublicBallot withoutReceipt(MyBallot ballot) {
-        return new PublicBallot(
+    private MyBallot withReceipt(Listed row) {
+        PublicBallot ballot = row.ballot();
+        return new MyBallot(
+                row.proposalId(),
                 ballot.voterId(),
                 ballot.revision(),
                 ballot.choice(),
@@ -143,6 +151,8 @@ public class BallotReads {
                 ballot.weight(),
                 ballot.castWeight(),
                 ballot.ballotHash(),
-                ballot.castAt());
+                ballot.castAt(),
+                row.receipt(),
+                signer.signReceipt(row.receipt()));
     }
 }

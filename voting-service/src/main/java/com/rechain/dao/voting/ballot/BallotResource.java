@@ -30,6 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.headers.Header;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -42,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 public class BallotResource {
+    private static final String SIGNATURE = "The signature of the receipt, by a key of /log/keys";
+
     private final BoxAccess boxes;
     private final BallotService ballots;
     private final BallotReads reads;
@@ -81,11 +85,21 @@ public class BallotResource {
     @APIResponse(
             responseCode = "201",
             description = "The receipt of a first ballot",
+            headers =
+                    @Header(
+                            name = BallotResponses.SIGNATURE_HEADER,
+                            description = SIGNATURE,
+                            schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = Receipt.class)))
     @APIResponse(
             responseCode = "200",
             description =
                     "The receipt of a ballot that replaced another one, or was already stored",
+            headers =
+                    @Header(
+                            name = BallotResponses.SIGNATURE_HEADER,
+                            description = SIGNATURE,
+                            schema = @Schema(type = SchemaType.STRING)),
             content = @Content(schema = @Schema(implementation = Receipt.class)))
     @APIResponse(
             responseCode = "400",

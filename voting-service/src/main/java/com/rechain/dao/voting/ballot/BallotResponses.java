@@ -7,6 +7,7 @@ import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.replica.freshness.FreshnessToken;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.log.LogSigner;
 import com.rechain.dao.voting.writer.cast.CastOutcome;
 import com.rechain.dao.voting.writer.cast.CastOutcome.Accepted;
 import com.rechain.dao.voting.writer.cast.CastOutcome.AlreadyVoted;
@@ -36,10 +37,15 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 public class BallotResponses {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    private final String service;
+    static final String SIGNATURE_HEADER = "Receipt-Signature";
 
-    BallotResponses(@ConfigProperty(name = "quarkus.application.name") String service) {
+    private final String service;
+    private final LogSigner signer;
+
+    BallotResponses(
+            @ConfigProperty(name = "quarkus.application.name") String service, LogSigner signer) {
         this.service = service;
+        this.signer = signer;
     }
 
     Response of(CastResponse cast) {
@@ -51,7 +57,7 @@ public class BallotResponses {
                         .build();
     }
 
-    private static Response of(CastOutcome outcome) {
+    private Response of(CastOutcome outcome) {
         return switch (outcome) {
             case Accepted(String receipt) -> receipt(201, receipt).build();
             case Replaced(String receipt) -> receipt(200, receipt).build();
@@ -130,7 +136,10 @@ public class BallotResponses {
         return ProblemResponses.of(problem);
     }
 
-    private static Response.ResponseBuilder receipt(int status, String receipt) {
-        return Response.status(status).entity(receipt).type(MediaType.APPLICATION_JSON);
+    private Response.ResponseBuilder receipt(int status, String receipt) {
+        return Response.status(status)
+                .entity(receipt)
+                .type(MediaType.APPLICATION_JSON)
+                .header(SIGNATURE_HEADER, signer.signReceipt(receipt));
     }
 }

@@ -28,7 +28,9 @@ public record MyBallot(
         @Schema(ref = "Sha256", description = "The SHA-256 of the ballot as it was recorded")
                 String ballotHash,
         Instant castAt,
-        @JsonRawValue @Schema(implementation = Receipt.class) String receipt) {
+        @JsonRawValue @Schema(implementation = Receipt.class) String receipt,
+        @Schema(description = "The signature of the receipt, by a key of /log/keys")
+                String receiptSignature) {
 
     CurrentBallot current() {
         return new CurrentBallot(

@@ -2,8 +2,10 @@ package com.rechain.dao.voting.box;
 
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.proposal.ProposalPublished;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -75,11 +77,27 @@ public final class BoxCreation {
             insert.setObject(5, published.weightDecimals(), Types.INTEGER);
             insert.executeUpdate();
         }
-        BoxRows.insert(connection, box);
+        // The lock on the electorate's row lets only one transaction find the box missing.
+        if (BoxRows.status(connection, box.proposalId()).isEmpty()) {
+            BoxRows.insert(connection, box);
+            LogRecordRows.append(connection, logRecord(box, published));
+        }
         String title = published.title();
         if (title != null) {
             BoxRows.addTitle(connection, box.proposalId(), title);
         }
         return box;
+    }
+
+    private static VoteRecord logRecord(Box box, ProposalPublished published) {
+        return new VoteRecord(VoteRecord.Kind.PUBLISHED, box.proposalId())
+                .with("spaceId", box.spaceId())
+                .with("title", published.title())
+                .with("bodyHash", published.bodyHash())
+                .with("actionsHash", published.actionsHash())
+                .withAll("choices", box.choices())
+                .with("rulesHash", box.rulesHash())
+                .with("startsAt", box.startsAt())
+                .with("endsAt", box.scheduledEnd());
     }
 }

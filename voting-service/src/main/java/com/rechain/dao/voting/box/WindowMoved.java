@@ -2,6 +2,7 @@ package com.rechain.dao.voting.box;
 
 import com.rechain.dao.platform.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.tally.record.VoteRecord;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -20,6 +21,13 @@ public record WindowMoved(
                 "{\"proposalId\":\"%s\",\"spaceId\":\"%s\",\"endsAt\":\"%s\",\"reason\":\"%s\",\"movedAt\":\"%s\"}"
                         .formatted(proposalId, spaceId, endsAt, reason, movedAt);
         return new OutboxMessage(Ids.next(), TYPE, proposalId, movedAt, null, payload);
+    }
+
+    /** The record for the public log. */
+    public VoteRecord logRecord() {
+        return new VoteRecord(VoteRecord.Kind.END_MOVED, proposalId)
+                .with("endsAt", endsAt)
+                .with("reason", reason);
     }
 
     /** Why the end of a vote has moved. */

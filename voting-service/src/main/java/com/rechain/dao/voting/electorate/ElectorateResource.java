@@ -72,6 +72,40 @@ public class ElectorateResource {
                 .orElseGet(BoxResponses::noProposal);
     }
 
+    /** A page of voters, for the API's description. */
+    @Schema(name = "PageListedVoter")
+    record VoterPage(List<ListedVoter> items, @Nullable String nextCursor) {}
+
+    @GET
+    @Path("/voters")
+    @Operation(
+            operationId = "voters",
+            summary = "Who may vote, each with the weight from the start",
+            description =
+                    "Sorted by id. Invited people are listed once they have accepted the invitation.")
+    @APIResponse(
+            responseCode = "200",
+            description = "A page of voters",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = VoterPage.class)))
+    @APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
+    @APIResponse(
+            responseCode = "404",
+            description =
+                    "not-found: no such proposal, you may not see it, or its vote has not started")
+    public Response voters(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("limit") @Nullable Integer limit,
+            @QueryParam("cursor") @Nullable String cursor) {
+        int size = PageLimit.of(limit);
+        return access.find(proposalId, caller.userId())
+                .filter(this::isFrozen)
+                .map(box -> Response.ok(electorates.voters(box.proposalId(), size, cursor)).build())
+                .orElseGet(BoxResponses::noProposal);
+    }
+
     @GET
     @Path("/{userId}")
     @Operation(

@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,12 @@ public final class ElectorateRows {
             JOIN box ON box.proposal_id = electorate.proposal_id
             LEFT JOIN ballot ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
             WHERE electorate.proposal_id = ? AND electorate.state = 'READY' AND entry.voter_id = ?\
+            """;
+
+    private static final String VOTERS =
+            """
+            SELECT voter_id, own_weight, received_weight FROM electorate_entry
+            WHERE proposal_id = ? AND voter_id > ? ORDER BY voter_id LIMIT ?\
             """;
 
     private static final String SCALE =
@@ -68,6 +75,17 @@ public final class ElectorateRows {
                 .first(
                         connection,
                         row -> new Entry(voter(row), row.getBoolean(6), row.getInt(7) > 0));
+    }
+
+    static List<ListedVoter> voters(Connection connection, UUID proposalId, UUID after, int limit)
+            throws SQLException {
+        return Sql.of(VOTERS)
+                .with(proposalId, after, limit)
+                .list(
+                        connection,
+                        row ->
+                                new ListedVoter(
+                                        Columns.id(row, 1), row.getString(2), row.getString(3)));
     }
 
     private static Voter voter(ResultSet row) throws SQLException {

@@ -20,4 +20,6 @@ public record ProposalPublished(
         Instant publishedAt,
         @Nullable List<String> labels,
         @Nullable String title,
-        @Nullable Integer weightDecimals) {}
+        @Nullable Integer weightDecimals,
+        @Nullable String bodyHash,
+        @Nullable String actionsHash) {}

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.proposal;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.failure.ServiceErrors;
 import com.rechain.dao.platform.internal.InternalSecretHeaders;
 import io.quarkus.rest.client.reactive.ClientExceptionMapper;
@@ -24,6 +25,11 @@ public interface ProposalServiceApi {
     @GET
     @Path("/publication")
     ProposalPublished publication(@PathParam("proposalId") UUID proposalId);
+
+    /** The title, body, choices and rules of a published proposal, as people read them now. */
+    @GET
+    @Path("/publication/wording")
+    ObjectNode wording(@PathParam("proposalId") UUID proposalId);
 
     /**
      * Maps an error response to the exception of its status; the client's own mapper has one

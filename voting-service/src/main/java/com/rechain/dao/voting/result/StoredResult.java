@@ -8,5 +8,5 @@ import java.util.UUID;
  *
  * @param document canonical JSON; resultHash is the hash of this text
  */
-record StoredResult(
+public record StoredResult(
         UUID proposalId, String outcome, String document, String resultHash, Instant certifiedAt) {}

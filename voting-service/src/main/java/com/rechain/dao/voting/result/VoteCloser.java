@@ -7,6 +7,7 @@ import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
@@ -15,6 +16,7 @@ import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.electorate.Electorate;
 import com.rechain.dao.voting.electorate.ElectorateRows;
 import com.rechain.dao.voting.electorate.RepresentedRows;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.tally.TallyRows;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -148,6 +150,10 @@ public class VoteCloser {
         StoredResult result =
                 new StoredResult(box.proposalId(), outcome, document, Sha256.hex(document), now);
         ResultRows.insert(connection, result);
+        LogRecordRows.append(
+                connection,
+                new VoteRecord(VoteRecord.Kind.RESULT, box.proposalId())
+                        .with("resultHash", result.resultHash()));
         invalidations.afterCommit(
                 List.of(ResultService.tag(box.proposalId()), VoteChanges.tag(box.proposalId())));
         outbox.append(

@@ -38,17 +38,24 @@ class FormerMemberIT {
                             "GET /api/v1/proposals/{id}/ballots",
                             "GET /api/v1/proposals/{id}/ballots/export",
                             "GET /api/v1/proposals/{id}/ballots/export/checksum",
+                            "GET /api/v1/proposals/{id}/ballots/export/archive",
                             "GET /api/v1/proposals/{id}/ballots/export/vote-file",
                             "GET /api/v1/proposals/{id}/ballot",
                             "GET /api/v1/proposals/{id}/ballot/status",
                             "DELETE /api/v1/proposals/{id}/ballot",
                             "GET /api/v1/proposals/{id}/electorate",
+                            "GET /api/v1/proposals/{id}/electorate/voters",
                             "GET /api/v1/proposals/{id}/electorate/{userId}",
                             "GET /api/v1/proposals/{id}/electorate/{userId}/received")
                     .hidesStream("GET /api/v1/proposals/{id}/stream")
                     .hidesWith(BALLOT, "POST /api/v1/proposals/{id}/ballot/preview")
                     .hidesWith(BALLOT, "PUT /api/v1/proposals/{id}/ballot")
                     .doesNotConcern(
+                            "GET /log/checkpoint",
+                            "GET /log/keys",
+                            "GET /log/proof/{id}/{hash}",
+                            "GET /log/tile/{level}/{index}",
+                            "GET /log/witnessed",
                             "GET /api/v1/users/me/ballots",
                             "GET /api/v1/users/me/ineligible-votes",
                             "GET /api/v1/users/me/pending-votes",

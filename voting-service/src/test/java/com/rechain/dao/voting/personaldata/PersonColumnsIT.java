@@ -47,7 +47,9 @@ class PersonColumnsIT {
                     "electorate_invitee.invitation_id",
                     "electorate_invitee.invitee_id",
                     "electorate_invitee.voter_id",
-                    "voter_space.voter_id");
+                    "voter_space.voter_id",
+                    // An instance of the service, not a person.
+                    "log_head.leader");
 
     BackingServices backing;
     @Inject Primary primary;

@@ -1,5 +1,8 @@
 package com.rechain.dao.voting.result;
 
+import static com.rechain.dao.voting.support.SampleVotes.QUORUM;
+import static com.rechain.dao.voting.support.SampleVotes.choices;
+import static com.rechain.dao.voting.support.SampleVotes.rules;
 import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,8 +48,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @SkippedInContainers
 class VoteFileIT {
     private static final String FILE = "/api/v1/proposals/{id}/ballots/export/vote-file";
-    private static final String QUORUM =
-            "\"quorum\":{\"base\":\"PRESENT_OR_REPRESENTED\",\"comparison\":\"GE\",\"numerator\":\"3\",\"denominator\":\"4\"}";
     private static final Set<String> OF_THE_PROPOSAL =
             Set.of(
                     "proposalId",
@@ -152,28 +153,6 @@ class VoteFileIT {
         given().get(FILE, open.id()).then().statusCode(404).body("code", equalTo("no-result"));
         close(hidden);
         assertCountsToTheResult(hidden);
-    }
-
-    private static String rules(SystemName system) {
-        return switch (system) {
-            case OPTIMISTIC -> "{}";
-            case STV -> "{%s,\"method\":{\"seats\":\"2\"}}".formatted(QUORUM);
-            case BUDGET ->
-                    "{%s,\"method\":{\"budget\":\"10\",\"costs\":[\"6\",\"5\",\"4\"]}}"
-                            .formatted(QUORUM);
-            default -> "{" + QUORUM + "}";
-        };
-    }
-
-    private static List<String> choices(SystemName system) {
-        return switch (system) {
-            case BASIC, OPTIMISTIC, SINGLE_CHOICE -> List.of("1", "2");
-            case APPROVAL, BUDGET -> List.of("[1,3]", "[2,3]");
-            case WEIGHTED, QUADRATIC -> List.of("{\"1\":2.5,\"2\":1}", "{\"2\":1,\"3\":2}");
-            case SCORE -> List.of("{\"1\":10,\"2\":3}", "{\"3\":7}");
-            case RANKED_CHOICE, STV -> List.of("[1,3]", "[2,[],1]");
-            case BORDA, COPELAND, SCHULZE -> List.of("[1,3,2]", "[[2,3],1]");
-        };
     }
 
     private static void cast(VoterClient voter, Proposal proposal, String choice) {

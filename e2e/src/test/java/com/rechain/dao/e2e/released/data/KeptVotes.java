@@ -2,7 +2,10 @@ package com.rechain.dao.e2e.released.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.Reply;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the API shows results and ballots of closed votes as they were stored. */
@@ -21,6 +24,17 @@ interface KeptVotes {
                     assertThat(found.text("resultHash")).isEqualTo(row.text("result_hash"));
                     assertThat(found.json().path("explanation")).isNotEmpty();
                 });
+    }
+
+    @Test
+    default void aResultOfEachSystemAndOutcomeVerifiesAsNotLogged() {
+        Map<String, StoredRow> samples = new TreeMap<>();
+        for (StoredRow row : platform().rows(StoredData.RESULTS)) {
+            JsonNode result = row.json("document");
+            samples.putIfAbsent(result.path("system") + " " + result.path("outcome"), row);
+        }
+
+        assertThat(samples.values()).hasSizeGreaterThan(5).allSatisfy(platform()::assertNotLogged);
     }
 
     @Test

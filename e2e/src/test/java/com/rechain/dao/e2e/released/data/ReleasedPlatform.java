@@ -11,6 +11,7 @@ import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.workspace.Workspace;
 import com.rechain.dao.e2e.settings.ShippedPlatform;
+import com.rechain.dao.e2e.support.Verifier;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.services.Schema;
 import com.rechain.dao.services.ServiceName;
@@ -115,6 +116,13 @@ final class ReleasedPlatform implements AutoCloseable {
                         ? anyone
                         : signIn(space.text("owner_id")).api();
         return reader.get(path).orFail();
+    }
+
+    /** Runs the verifier on a stored result, as the owner of its space. */
+    void assertNotLogged(StoredRow result) {
+        SignedIn owner = signIn(row(StoredData.SPACES, result.text("space_id")).text("owner_id"));
+        Verifier.assertNotLogged(
+                services.fleet().url(), result.text("proposal_id"), owner.accessToken());
     }
 
     @Override

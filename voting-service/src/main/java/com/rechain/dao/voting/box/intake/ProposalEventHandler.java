@@ -8,10 +8,12 @@ import com.rechain.dao.platform.event.PoisonEventException;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCreation;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.proposal.ProposalCanceled;
 import com.rechain.dao.voting.proposal.ProposalPublished;
 import io.micrometer.core.instrument.Counter;
@@ -86,6 +88,10 @@ public class ProposalEventHandler implements EventHandler {
             Columns.set(drop, 1, proposalId);
             drop.executeUpdate();
         }
-        return BoxRows.cancel(connection, proposalId);
+        boolean canceled = BoxRows.cancel(connection, proposalId);
+        if (canceled) {
+            LogRecordRows.append(connection, new VoteRecord(VoteRecord.Kind.CANCELED, proposalId));
+        }
+        return canceled;
     }
 }

@@ -10,6 +10,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.electorate.Voter;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
@@ -207,10 +208,9 @@ public class ElectorateFreezer {
                             connection, lease.proposalId(), BoxState.WAITING, BoxState.OPEN)) {
                         throw new LeaseLostException(lease.proposalId());
                     }
-                    outbox.append(
-                            ElectorateReady.TYPE,
-                            lease.proposalId(),
-                            ready(lease, totals, scale, now));
+                    ElectorateReady ready = ready(lease, totals, scale, now);
+                    outbox.append(ElectorateReady.TYPE, lease.proposalId(), ready);
+                    LogRecordRows.append(connection, ready.logRecord());
                     return now;
                 });
     }

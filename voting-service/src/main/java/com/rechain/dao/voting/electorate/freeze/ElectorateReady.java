@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.electorate.freeze;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.tally.record.VoteRecord;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -17,4 +18,12 @@ record ElectorateReady(
         String merkleRoot,
         Instant readyAt) {
     static final String TYPE = "electorate.ready.v1";
+
+    /** The record for the public log. */
+    VoteRecord logRecord() {
+        return new VoteRecord(VoteRecord.Kind.ELECTORATE, proposalId)
+                .with("merkleRoot", merkleRoot)
+                .with("weightDecimals", weightDecimals)
+                .with("weightUnit", weightUnit);
+    }
 }

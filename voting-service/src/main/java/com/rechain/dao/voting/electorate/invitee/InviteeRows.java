@@ -3,7 +3,9 @@ package com.rechain.dao.voting.electorate.invitee;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.platform.userservice.PeopleApi;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.electorate.Voter;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -106,8 +108,16 @@ public final class InviteeRows {
         }
         BigInteger weight = rows.getFirst().weight();
         byte[] leaf = Voter.invitee(invitee.id(), weight).leafHash();
-        return Sql.of(ENTER).with(proposalId, voterId, weight, leaf).update(connection) == 1
-                && Sql.of(CLAIM).with(voterId, proposalId, invitee.id()).update(connection) > 0;
+        if (Sql.of(ENTER).with(proposalId, voterId, weight, leaf).update(connection) == 0) {
+            return false;
+        }
+        Sql.of(CLAIM).with(voterId, proposalId, invitee.id()).update(connection);
+        LogRecordRows.append(
+                connection,
+                new VoteRecord(VoteRecord.Kind.INVITEE_ADMITTED, proposalId)
+                        .with("inviteeId", invitee.id())
+                        .with("voterId", voterId));
+        return true;
     }
 
     /** The id under which a voter was frozen; empty if the voter was a member at the start. */

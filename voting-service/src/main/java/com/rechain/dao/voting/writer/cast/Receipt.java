@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A voter's proof of the stored ballot. Its text is made once, stored with the ballot and always
- * sent as it was stored, so that a signature could cover exactly this text.
+ * sent as it was stored, so that its signature covers exactly this text.
  */
 public record Receipt(
         UUID proposalId,

@@ -4,6 +4,8 @@ import com.rechain.dao.platform.event.outbox.OutboxRows;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.voting.log.store.LogQueueRows;
 import com.rechain.dao.voting.writer.cast.Receipt;
 import com.rechain.dao.voting.writer.decision.BatchEvents;
 import com.rechain.dao.voting.writer.decision.BatchPlan;
@@ -77,8 +79,16 @@ final class BatchWriteRows {
             OverrideRows.write(connection, plan.overrides());
             counters(connection, plan.counters(), shard);
             OutboxRows.insert(connection, BatchEvents.of(plan));
+            LogQueueRows.add(connection, logEntries(plan.recorded()));
         }
         keys(connection, plan.used(), now);
+    }
+
+    private static List<LogEntry> logEntries(List<Recorded> ballots) {
+        return ballots.stream()
+                .map(Recorded::receipt)
+                .map(receipt -> new LogEntry(receipt.proposalId(), receipt.ballotHash()))
+                .toList();
     }
 
     private static void revisions(Connection connection, List<Recorded> ballots)

@@ -8,6 +8,7 @@ import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.WindowMoved;
 import com.rechain.dao.voting.electorate.ElectorateRows;
 import com.rechain.dao.voting.electorate.RepresentedRows;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.tally.TallyRows;
 import com.rechain.dao.voting.writer.cast.SubmittedBallot;
 import com.rechain.dao.voting.writer.decision.BatchFacts;
@@ -69,6 +70,7 @@ final class VoteEndMover {
             if (moved.isPresent()) {
                 BoxRows.moveEnd(connection, moved.get());
                 OutboxRows.insert(connection, List.of(moved.get().message()));
+                LogRecordRows.append(connection, moved.get().logRecord());
                 ends.put(box.proposalId(), moved.get().endsAt());
             }
         }

@@ -1,0 +1,196 @@
+package com.rechain.dao.voting.log;
+
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.response.ConditionalResponses;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.log.Tile;
+import com.rechain.dao.tally.note.SignedReceipt;
+import com.rechain.dao.voting.log.store.LogKeyRows.PublishedKey;
+import com.rechain.dao.voting.log.store.SignedCheckpoint;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The HTTP routes of the public log. They need no token, because the log has only hashes. */
+@Path("/log")
+@Tag(name = "log")
+@RunOnVirtualThread
+public class LogResource {
+    /** The cache tag of all tiles. */
+    public static final String TILES = "log-tiles";
+
+    private static final String TEXT = "text/plain;charset=UTF-8";
+    private static final String BRIEFLY = "public, max-age=1";
+    private static final String FOR_EVER = "public, max-age=31536000, immutable";
+
+    private final LogReads log;
+
+    LogResource(LogReads log) {
+        this.log = log;
+    }
+
+    /** The keys of a platform. */
+    public record LogKeys(
+            @Schema(
+                            description =
+                                    "Those that sign or have signed checkpoints, oldest first. Each is named like its origin")
+                    List<PublishedKey> checkpoints,
+            @Schema(description = "Those that sign or have signed receipts, oldest first")
+                    List<PublishedKey> receipts) {}
+
+    @GET
+    @Path("/checkpoint")
+    @Operation(
+            operationId = "logCheckpoint",
+            summary = "The newest checkpoint of the public log",
+            description =
+                    "A signed note, as C2SP tlog-checkpoint describes it. docs/formats/log.md explains the log.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The checkpoint",
+            content =
+                    @Content(
+                            mediaType = MediaType.TEXT_PLAIN,
+                            schema = @Schema(type = SchemaType.STRING)))
+    @APIResponse(responseCode = "404", description = "not-found: the log is just beginning")
+    public Response checkpoint() {
+        return text(
+                log.head().newest().map(SignedCheckpoint::note),
+                "The log has no checkpoint yet. Try again in a second.");
+    }
+
+    @GET
+    @Path("/witnessed")
+    @Operation(
+            operationId = "witnessedCheckpoint",
+            summary = "The newest checkpoint that witnesses have cosigned")
+    @APIResponse(
+            responseCode = "200",
+            description = "The checkpoint",
+            content =
+                    @Content(
+                            mediaType = MediaType.TEXT_PLAIN,
+                            schema = @Schema(type = SchemaType.STRING)))
+    @APIResponse(responseCode = "404", description = "not-found: no witness has cosigned")
+    public Response witnessed() {
+        return text(
+                Optional.ofNullable(log.head().witnessed()).map(SignedCheckpoint::note),
+                "No witness has cosigned this log.");
+    }
+
+    @GET
+    @Path("/keys")
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "logKeys",
+            summary = "The public keys of checkpoints and receipts, also the earlier ones")
+    @APIResponse(
+            responseCode = "200",
+            description = "The keys",
+            content = @Content(schema = @Schema(implementation = LogKeys.class)))
+    public Response keys() {
+        Map<Boolean, List<PublishedKey>> ofReceipts =
+                log.keys().stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        key -> key.key().startsWith(SignedReceipt.KEY_NAME + "+")));
+        return Response.ok(
+                        new LogKeys(
+                                ofReceipts.getOrDefault(false, List.of()),
+                                ofReceipts.getOrDefault(true, List.of())))
+                .header(HttpHeaders.CACHE_CONTROL, BRIEFLY)
+                .build();
+    }
+
+    @GET
+    @Path("/tile/{level}/{index:.+}")
+    @Operation(
+            operationId = "logTile",
+            summary = "A tile of hashes or entries, as C2SP tlog-tiles describes it")
+    @APIResponse(
+            responseCode = "200",
+            description = "The tile",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_OCTET_STREAM,
+                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @APIResponse(responseCode = "404", description = "not-found: the log has no such tile")
+    public Response tile(
+            @PathParam("level") @Parameter(description = "0 to 7, or `entries`") String level,
+            @PathParam("index")
+                    @Parameter(
+                            description =
+                                    "Such as `000`, `x001/234` or `000.p/5`; its slashes are not escaped")
+                    String index) {
+        return Tile.parse(level + "/" + index)
+                .flatMap(tile ->
+                        log.tile(tile)
+                                .map(bytes ->
+                                        Response.ok(bytes, MediaType.APPLICATION_OCTET_STREAM)
+                                                .header(
+                                                        HttpHeaders.CACHE_CONTROL,
+                                                        tile.isFull() ? FOR_EVER : BRIEFLY)
+                                                .header(ConditionalResponses.CACHE_TAG, TILES)
+                                                .build()))
+                .orElseGet(() -> notFound("The log has no such tile."));
+    }
+
+    @GET
+    @Path("/proof/{id}/{hash}")
+    @Operation(
+            operationId = "logProof",
+            summary = "The proof that a ballot or another record is in the log",
+            description =
+                    "A checkpoint with the audit path, as C2SP tlog-proof describes it. It exists about a second after the receipt.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The proof",
+            content =
+                    @Content(
+                            mediaType = MediaType.TEXT_PLAIN,
+                            schema = @Schema(type = SchemaType.STRING)))
+    @APIResponse(responseCode = "404", description = "not-found: it is not in the log, or not yet")
+    public Response proof(
+            @PathParam("id") @Parameter(description = "The proposalId of the receipt")
+                    UUID proposalId,
+            @PathParam("hash") @Parameter(description = "The ballotHash of the receipt")
+                    String hash) {
+        if (!hash.matches("[0-9a-f]{64}")) {
+            return notFound(
+                    "A hash has 64 hexadecimal digits in lower case, like the ballotHash of a receipt.");
+        }
+        return text(
+                log.proof(new LogEntry(proposalId, hash)),
+                "This is not in the log. A new ballot takes about a second.");
+    }
+
+    private static Response text(Optional<?> text, String ifMissing) {
+        return text.map(found ->
+                        Response.ok(found.toString(), TEXT)
+                                .header(HttpHeaders.CACHE_CONTROL, BRIEFLY)
+                                .build())
+                .orElseGet(() -> notFound(ifMissing));
+    }
+
+    private static Response notFound(String detail) {
+        return ProblemResponses.of(PlatformProblem.NOT_FOUND.with(detail));
+    }
+}

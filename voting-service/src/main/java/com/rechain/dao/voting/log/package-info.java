@@ -1,0 +1,19 @@
+/**
+ * The public log, which commits to every step of every vote. The main flow:
+ *
+ * <ol>
+ *   <li>The transaction of a ballot or another step queues its hash with {@link
+ *       com.rechain.dao.voting.log.store.LogQueueRows}.
+ *   <li>{@link com.rechain.dao.voting.log.sequencer.Sequencer} gives each hash a position, and
+ *       signs a checkpoint.
+ *   <li>{@link com.rechain.dao.voting.log.witness.Witnessing} has checkpoints cosigned.
+ *   <li>{@link com.rechain.dao.voting.log.LogResource} publishes checkpoints, tiles and proofs.
+ * </ol>
+ *
+ * <p>docs/formats/log.md has the formats, and docs/adr/0078-commit-votes-to-a-public-log.md the
+ * reasons.
+ */
+@NullMarked
+package com.rechain.dao.voting.log;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,105 @@
+package com.rechain.dao.voting.log.sequencer;
+
+import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.voting.log.LogSigner;
+import com.rechain.dao.voting.log.store.LogHead;
+import com.rechain.dao.voting.log.store.LogHeadRows;
+import com.rechain.dao.voting.log.store.LogKeyRows;
+import com.rechain.dao.voting.log.store.SignedCheckpoint;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one origin from getting two roots for one size. When the database has lost entries, the log
+ * goes on under a new origin, whose key is published beside the earlier ones.
+ */
+final class Origins {
+    private static final Logger LOG = Logger.getLogger(Origins.class);
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final String site;
+    private final LogSigner signer;
+    private final Runnable onNewOrigin;
+    private volatile @Nullable Checkpoint last;
+    private @Nullable String withKeys;
+    private boolean beginning;
+
+    /**
+     * @param onNewOrigin runs when the first checkpoint of an origin is published
+     */
+    Origins(String publicUrl, LogSigner signer, Runnable onNewOrigin) {
+        // The name of a key has no scheme, no space and no plus.
+        site = publicUrl.replaceAll("^\\w+://|/+$|[\\s+]", "");
+        this.signer = signer;
+        this.onNewOrigin = onNewOrigin;
+    }
+
+    /** The size of the last checkpoint that this instance has seen. */
+    long size() {
+        Checkpoint seen = last;
+        return seen == null ? 0 : seen.size();
+    }
+
+    /**
+     * Whether the head can follow what this instance has seen. If not, as after a failover that
+     * lost commits, this ends its origin.
+     */
+    boolean follows(Connection connection, LogHead head) throws SQLException {
+        SignedCheckpoint signed = head.signed();
+        if (signed == null) {
+            return true;
+        }
+        Checkpoint seen = last;
+        if (seen != null
+                && seen.origin().equals(signed.origin())
+                && signed.size() <= seen.size()
+                && !seen.equals(signed.checkpoint())) {
+            LOG.errorf(
+                    "The database has lost entries of the public log: it has %d, and %d were signed. The log goes on under a new origin",
+                    signed.size(), seen.size());
+            LogHeadRows.endOrigin(connection, signed);
+            return false;
+        }
+        last = signed.checkpoint();
+        publishKeys(connection, signed.origin(), signed.size());
+        return true;
+    }
+
+    /** The origin under which the head's tree is signed next. */
+    String of(Connection connection, LogHead head) throws SQLException {
+        SignedCheckpoint signed = head.signed();
+        beginning = signed == null;
+        if (signed == null) {
+            String origin = site + "/log/" + HexFormat.of().toHexDigits(RANDOM.nextInt());
+            publishKeys(connection, origin, head.tree().size());
+            return origin;
+        }
+        if (!signed.checkpoint().equals(Checkpoint.of(signed.origin(), head.tree()))) {
+            throw new IllegalStateException("The tree in log_head is not that of its checkpoint");
+        }
+        return signed.origin();
+    }
+
+    /** Notes that a checkpoint under the origin from {@link #of} is committed. */
+    void published(Checkpoint checkpoint) {
+        last = checkpoint;
+        if (beginning) {
+            LOG.infof(
+                    "The public log begins as %s, with %d entries",
+                    checkpoint.origin(), checkpoint.size());
+            onNewOrigin.run();
+        }
+    }
+
+    private void publishKeys(Connection connection, String origin, long size) throws SQLException {
+        if (!origin.equals(withKeys)) {
+            LogKeyRows.add(connection, signer.receiptKey(), size);
+            LogKeyRows.add(connection, signer.checkpointKey(origin), size);
+            withKeys = origin;
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package com.rechain.dao.voting.log.sequencer;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.log.MerkleTree;
+import com.rechain.dao.tally.log.Tile;
+import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.voting.log.LogSigner;
+import com.rechain.dao.voting.log.store.LogHead;
+import com.rechain.dao.voting.log.store.LogHeadRows;
+import com.rechain.dao.voting.log.store.LogNodeRows;
+import com.rechain.dao.voting.log.store.LogQueueRows;
+import com.rechain.dao.voting.log.store.LogQueueRows.Queued;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves queued entries into the log, and signs it. The lease only saves work: each statement is
+ * committed by itself and refused if another sequencer was quicker, so a sequencer may stop
+ * anywhere, and two may run at once. Not for use by several threads.
+ */
+public final class Sequencer {
+    private static final int MAX_ROWS = 1_000;
+    private static final int MAX_ENTRIES = 5_000;
+
+    private final UUID id = Ids.next();
+    private final Origins origins;
+    private final LogSigner signer;
+    private final int shards;
+    private volatile @Nullable Instant oldestQueued;
+
+    /**
+     * @param shards a multiple of the number of the schema's shards
+     */
+    Sequencer(Origins origins, LogSigner signer, int shards) {
+        this.origins = origins;
+        this.signer = signer;
+        this.shards = shards;
+    }
+
+    /** What a step has found. */
+    enum Step {
+        /** Nothing to do, or another sequencer leads. */
+        IDLE,
+        /** This sequencer has the lease, so others rely on its next step. */
+        LEADING,
+        /** More entries wait. */
+        BEHIND
+    }
+
+    /** When the oldest entry was queued that this sequencer has seen and not logged. */
+    Optional<Instant> oldestQueued() {
+        return Optional.ofNullable(oldestQueued);
+    }
+
+    /**
+     * Logs one batch.
+     *
+     * @param connection without a transaction
+     */
+    Step step(Connection connection) throws SQLException {
+        LogHead head = LogHeadRows.find(connection);
+        if (!origins.follows(connection, head)) {
+            return Step.BEHIND;
+        }
+        boolean leads = id.equals(head.leader());
+        List<Queued> queued =
+                leads || head.leader() == null
+                        ? LogQueueRows.oldest(connection, MAX_ROWS)
+                        : List.of();
+        oldestQueued = queued.isEmpty() ? null : queued.getFirst().queuedAt();
+        if (queued.isEmpty() && head.signed() != null) {
+            return leads ? Step.LEADING : Step.IDLE;
+        }
+        if (!leads && !LogHeadRows.lead(connection, id)) {
+            return Step.IDLE;
+        }
+        List<Queued> batch = batchOf(queued);
+        boolean isLogged = log(connection, head, batch);
+        return isLogged && (batch.size() < queued.size() || batch.size() == MAX_ROWS)
+                ? Step.BEHIND
+                : Step.LEADING;
+    }
+
+    /** Returns false if another sequencer was quicker. The batch then stays in the queue. */
+    boolean log(Connection connection, LogHead head, List<Queued> batch) throws SQLException {
+        MerkleTree tree = head.tree();
+        String origin = origins.of(connection, head);
+        List<LogEntry> entries = batch.stream().flatMap(row -> row.entries().stream()).toList();
+        Optional<List<LogEntry>> unsigned = EntryPlacement.place(connection, tree.size(), entries);
+        if (unsigned.isEmpty()) {
+            return false;
+        }
+        extend(connection, tree, unsigned.get());
+        Checkpoint checkpoint = Checkpoint.of(origin, tree);
+        if (!LogHeadRows.advance(connection, head.signed(), tree, signer.sign(checkpoint), id)) {
+            return false;
+        }
+        origins.published(checkpoint);
+        // Last, so that the entries of a sequencer that stops before this are found again.
+        for (List<Queued> ofShard :
+                batch.stream()
+                        .collect(Collectors.groupingBy(row -> row.lane() % shards))
+                        .values()) {
+            LogQueueRows.delete(connection, ofShard);
+        }
+        oldestQueued = null;
+        return true;
+    }
+
+    private static List<Queued> batchOf(List<Queued> queued) {
+        int rows = 0;
+        for (int entries = 0; rows < queued.size() && entries < MAX_ENTRIES; rows++) {
+            entries += queued.get(rows).entries().size();
+        }
+        return queued.subList(0, rows);
+    }
+
+    /** Appends entries to the tree, and stores the hashes of tiles that they complete. */
+    private static void extend(Connection connection, MerkleTree tree, List<LogEntry> entries)
+            throws SQLException {
+        List<LogNodeRows.Node> nodes = new ArrayList<>();
+        for (LogEntry entry : entries) {
+            long position = tree.size();
+            tree.append(
+                    entry.leafHash(),
+                    (hash, height) -> {
+                        if (height % Tile.HEIGHT == 0) {
+                            nodes.add(
+                                    new LogNodeRows.Node(
+                                            height / Tile.HEIGHT,
+                                            position >> height,
+                                            HexFormat.of().formatHex(hash)));
+                        }
+                    });
+        }
+        if (!nodes.isEmpty()) {
+            LogNodeRows.add(connection, nodes);
+        }
+    }
+}

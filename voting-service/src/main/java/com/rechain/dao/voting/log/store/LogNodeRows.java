@@ -1,0 +1,53 @@
+package com.rechain.dao.voting.log.store;
+
+import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.tally.log.Tile;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The SQL of the hashes in tiles above level 0. */
+public final class LogNodeRows {
+    // IGNORE, because each sequencer computes the same hash from the same entries.
+    private static final String ADD =
+            "INSERT IGNORE INTO log_node (lane, level, position, hash) VALUES ";
+    private static final String TILE =
+            """
+            SELECT hash FROM log_node
+            WHERE lane = 0 AND level = ? AND position >= ? AND position < ? ORDER BY position\
+            """;
+
+    private LogNodeRows() {}
+
+    /**
+     * One hash of a tile.
+     *
+     * @param position its number within its level
+     * @param hash in hexadecimal
+     */
+    public record Node(int level, long position, String hash) {}
+
+    public static void add(Connection connection, List<Node> nodes) throws SQLException {
+        Sql insert = Sql.of(ADD);
+        String separator = "";
+        for (Node node : nodes) {
+            insert.add(separator)
+                    .add(
+                            "(?, ?, ?, ?)",
+                            0,
+                            node.level(),
+                            node.position(),
+                            HexFormat.of().parseHex(node.hash()));
+            separator = ", ";
+        }
+        insert.update(connection);
+    }
+
+    /** The hashes of a tile, as far as they exist. */
+    public static List<byte[]> of(Connection connection, Tile tile) throws SQLException {
+        return Sql.of(TILE)
+                .with(tile.level(), tile.first(), tile.first() + tile.width())
+                .list(connection, row -> row.getBytes(1));
+    }
+}

@@ -1,0 +1,79 @@
+package com.rechain.dao.voting.log.store;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.sql.Columns;
+import com.rechain.dao.platform.sql.ShardSlot;
+import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.tally.log.LogEntry;
+import jakarta.ws.rs.DELETE;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+
+/** The SQL of the entries that wait for their position in the log. */
+public final class LogQueueRows {
+    private static final int ID_LENGTH = 16;
+    private static final int HASH_LENGTH = 32;
+    private static final String ADD = "INSERT INTO log_queue (lane, id, entries) VALUES (?, ?, ?)";
+    private static final String OLDEST =
+            "SELECT lane, id, queued_at, entries FROM log_queue ORDER BY sequence LIMIT ?";
+    private static final String DELETE = "DELETE FROM log_queue WHERE lane IN ";
+
+    private LogQueueRows() {}
+
+    /** The entries of one transaction. */
+    public record Queued(int lane, UUID id, Instant queuedAt, List<LogEntry> entries) {}
+
+    /** Queues entries in the transaction of {@code connection}. They must be of one shard. */
+    public static void add(Connection connection, List<LogEntry> entries) throws SQLException {
+        ByteBuffer bytes = ByteBuffer.allocate(entries.size() * (ID_LENGTH + HASH_LENGTH));
+        for (LogEntry entry : entries) {
+            bytes.put(Ids.toBytes(entry.proposalId())).put(HexFormat.of().parseHex(entry.hash()));
+        }
+        Sql.of(ADD)
+                .with(ShardSlot.of(entries.getFirst().proposalId()), Ids.next(), bytes.array())
+                .update(connection);
+    }
+
+    /** The oldest rows. Of one proposal, a row comes after all that were committed before it. */
+    public static List<Queued> oldest(Connection connection, int limit) throws SQLException {
+        return Sql.of(OLDEST)
+                .with(limit)
+                .list(
+                        connection,
+                        row ->
+                                new Queued(
+                                        row.getInt(1),
+                                        Columns.id(row, 2),
+                                        Columns.instant(row, 3),
+                                        entries(row.getBytes(4))));
+    }
+
+    /** Deletes rows of one shard. */
+    public static int delete(Connection connection, List<Queued> rows) throws SQLException {
+        Object[] lanes = rows.stream().map(Queued::lane).distinct().toArray();
+        return Sql.of(DELETE)
+                .add(Sql.marks(lanes.length), lanes)
+                .add(
+                        " AND id IN " + Sql.marks(rows.size()),
+                        rows.stream().map(Queued::id).toArray())
+                .update(connection);
+    }
+
+    private static List<LogEntry> entries(byte[] stored) {
+        List<LogEntry> entries = new ArrayList<>();
+        ByteBuffer bytes = ByteBuffer.wrap(stored);
+        byte[] hash = new byte[HASH_LENGTH];
+        while (bytes.hasRemaining()) {
+            UUID proposalId = new UUID(bytes.getLong(), bytes.getLong());
+            bytes.get(hash);
+            entries.add(new LogEntry(proposalId, HexFormat.of().formatHex(hash)));
+        }
+        return entries;
+    }
+}

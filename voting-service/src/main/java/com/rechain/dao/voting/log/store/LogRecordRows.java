@@ -1,0 +1,46 @@
+package com.rechain.dao.voting.log.store;
+
+import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.record.VoteRecord;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The SQL of the records of a vote. */
+public final class LogRecordRows {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final String ADD =
+            "INSERT INTO log_record (proposal_id, record_hash, kind, document) VALUES (?, ?, ?, ?)";
+    private static final String RESULT =
+            "SELECT record_hash FROM log_record WHERE proposal_id = ? AND kind = 'RESULT'";
+
+    private LogRecordRows() {}
+
+    /** Stores a record and queues it for the log, in the transaction of the step that it tells. */
+    public static void append(Connection connection, VoteRecord record) throws SQLException {
+        byte[] salt = new byte[16];
+        RANDOM.nextBytes(salt);
+        String document = record.canonical(HexFormat.of().formatHex(salt));
+        String hash = Sha256.hex(document);
+        Sql.of(ADD)
+                .with(record.proposalId(), HexFormat.of().parseHex(hash), record.kind(), document)
+                .update(connection);
+        LogQueueRows.add(connection, List.of(new LogEntry(record.proposalId(), hash)));
+    }
+
+    /** The entry of a vote's result; empty if it has none, or one from before the log. */
+    public static Optional<LogEntry> result(Connection connection, UUID proposalId)
+            throws SQLException {
+        return Sql.of(RESULT)
+                .with(proposalId)
+                .first(
+                        connection,
+                        row -> new LogEntry(proposalId, HexFormat.of().formatHex(row.getBytes(1))));
+    }
+}

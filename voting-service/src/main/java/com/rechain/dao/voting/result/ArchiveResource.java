@@ -1,0 +1,126 @@
+package com.rechain.dao.voting.result;
+
+import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.export.DownloadName;
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.replica.PrimaryFirstReads;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.electorate.BoxAccess;
+import com.rechain.dao.voting.electorate.BoxResponses;
+import com.rechain.dao.voting.result.archive.VoteArchives;
+import com.rechain.dao.voting.voter.VoteTitles;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** The HTTP route to the archive of a closed vote, which {@code ./dao verify} checks. */
+@Path("/api/v1/proposals/{id}/ballots/export/archive")
+@Tag(name = "votes")
+@RunOnVirtualThread
+public class ArchiveResource {
+    private static final String ZIP = "application/zip";
+
+    private final BoxAccess boxes;
+    private final PrimaryFirstReads reads;
+    private final VoteArchives archives;
+    private final MissingResultProblems missing;
+    private final VoteTitles titles;
+    private final CurrentCaller caller;
+
+    ArchiveResource(
+            BoxAccess boxes,
+            PrimaryFirstReads reads,
+            VoteArchives archives,
+            MissingResultProblems missing,
+            VoteTitles titles,
+            CurrentCaller caller) {
+        this.boxes = boxes;
+        this.reads = reads;
+        this.archives = archives;
+        this.missing = missing;
+        this.titles = titles;
+        this.caller = caller;
+    }
+
+    @GET
+    @Operation(
+            operationId = "exportArchive",
+            summary = "All that is needed to verify a closed vote, as one file",
+            description =
+                    "The text, the rules, the electorate, the ballots that count, the result, and their proofs from the public log."
+                            + " `./dao verify` checks it. docs/formats/archive.md describes it.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The archive",
+            content =
+                    @Content(
+                            mediaType = ZIP,
+                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @APIResponse(
+            responseCode = "404",
+            description =
+                    "not-found: no such proposal, or you may not see it; result-not-ready, with endsAt; no-result: the vote was canceled")
+    @APIResponse(
+            responseCode = "423",
+            description = "result-sealed: hidden until voting closes, and not certified yet")
+    @APIResponse(
+            responseCode = "503",
+            description =
+                    "unavailable: the result is not in the log yet; repeat the request after Retry-After")
+    public Response archive(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("since")
+                    @Parameter(
+                            description =
+                                    "The size of an earlier checkpoint. The archive then proves that the log continues it.")
+                    @Min(0)
+                    @Nullable Long since) {
+        Optional<Box> box = boxes.find(proposalId, caller.userId());
+        if (box.isEmpty()) {
+            return BoxResponses.noProposal();
+        }
+        return reads.read(connection -> ResultRows.find(connection, proposalId))
+                .map(result ->
+                        archives.prepare(result, since == null ? 0 : since)
+                                .map(this::download)
+                                .orElseGet(ArchiveResource::notLoggedYet))
+                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+    }
+
+    private Response download(VoteArchives.Content content) {
+        UUID proposalId = content.proposalId();
+        DownloadName name =
+                new DownloadName("archive", proposalId.toString(), titles.of(proposalId));
+        return Response.ok((StreamingOutput) output -> archives.write(content, output))
+                .type(ZIP)
+                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CONTENT_DISPOSITION, name.disposition("zip"))
+                .build();
+    }
+
+    private static Response notLoggedYet() {
+        return ProblemResponses.of(
+                PlatformProblem.UNAVAILABLE
+                        .with("The result is not in the public log yet. Try again in a second.")
+                        .retryAfter(Duration.ofSeconds(1)));
+    }
+}

@@ -1,0 +1,115 @@
+package com.rechain.dao.voting.result.archive;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.voting.log.LogReads;
+import com.rechain.dao.voting.log.store.LogEntryRows;
+import com.rechain.dao.voting.log.store.LogHead;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.log.store.SignedCheckpoint;
+import com.rechain.dao.voting.proposal.ProposalServiceApi;
+import com.rechain.dao.voting.result.StoredResult;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/** Prepares and writes the archives of certified votes. */
+@ApplicationScoped
+public class VoteArchives {
+    private static final int ATTEMPTS = 10;
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    private final PrimaryFirstReads newest;
+    private final ReplicaReads reads;
+    private final LogReads log;
+    private final ProposalServiceApi proposals;
+
+    VoteArchives(
+            PrimaryFirstReads newest,
+            ReplicaReads reads,
+            LogReads log,
+            @RestClient ProposalServiceApi proposals) {
+        this.newest = newest;
+        this.reads = reads;
+        this.log = log;
+        this.proposals = proposals;
+    }
+
+    /**
+     * What is known of an archive before its first byte is sent.
+     *
+     * @param since the size of a checkpoint that the caller has seen, or 0
+     * @param fresh an instant at which the database had all that the checkpoint covers
+     */
+    public record Content(
+            UUID proposalId,
+            String vote,
+            String result,
+            SignedCheckpoint checkpoint,
+            long since,
+            long fresh) {}
+
+    /** Waits a moment for a new result to get its place in the log; empty if it does not. */
+    public Optional<Content> prepare(StoredResult result, long since) {
+        Optional<Content> content = prepareNow(result, since);
+        for (int attempt = 1; attempt < ATTEMPTS && content.isEmpty(); attempt++) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            content = prepareNow(result, since);
+        }
+        return content;
+    }
+
+    public void write(Content content, OutputStream output) throws IOException {
+        new ArchiveWriter(content, reads, log, output).write();
+    }
+
+    private Optional<Content> prepareNow(StoredResult result, long since) {
+        UUID proposalId = result.proposalId();
+        LogHead head = log.head();
+        Versioned<Long> needed =
+                newest.read(0, connection -> sizeWithResult(connection, proposalId));
+        // The cosigned checkpoint proves more, if it is late enough.
+        return Optional.ofNullable(head.witnessed())
+                .filter(cosigned -> cosigned.size() >= Math.max(since, needed.value()))
+                .or(head::newest)
+                .filter(signed -> signed.size() >= needed.value())
+                .map(signed ->
+                        new Content(
+                                proposalId,
+                                vote(result),
+                                result.document(),
+                                signed,
+                                since,
+                                needed.version()));
+    }
+
+    /** The size from which on the log has the result; 0 for one from before the log. */
+    private static long sizeWithResult(Connection connection, UUID proposalId) throws SQLException {
+        Optional<LogEntry> entry = LogRecordRows.result(connection, proposalId);
+        return entry.isEmpty()
+                ? 0
+                : LogEntryRows.position(connection, entry.get())
+                        .map(position -> position + 1)
+                        .orElse(Long.MAX_VALUE);
+    }
+
+    /** The wording is the one that people read, so that a change to it is found. */
+    private String vote(StoredResult result) {
+        ObjectNode vote = JsonNodeFactory.instance.objectNode().put("format", ArchiveFile.FORMAT);
+        return vote.put("outcome", result.outcome())
+                .setAll(proposals.wording(result.proposalId()))
+                .toString();
+    }
+}
