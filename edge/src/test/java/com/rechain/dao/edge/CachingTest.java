@@ -177,6 +177,12 @@ class CachingTest {
     }
 
     @Test
+    void aTileOfTheLogMayBeCachedForAYear() {
+        assertThat(rules.cachePolicy("/log/tile/0/x001/234").get("MaxTTL").asLong())
+                .isEqualTo(31_536_000);
+    }
+
+    @Test
     void noPolicyCachesPrivateResponses() {
         // With a higher minimum, CloudFront would cache private and no-store responses.
         assertThat(rules.template().properties("AWS::CloudFront::CachePolicy"))

@@ -87,6 +87,8 @@ final class Behaviors {
         behaviors.replace(CALENDARS, calendars());
         PUBLIC_API.forEach(path -> behaviors.put(path, publicApi().build()));
         DOCUMENTS.forEach(path -> behaviors.put(path, publicApi().compress(true).build()));
+        // Full tiles never change, so the limit of the API's cache is too short for them.
+        behaviors.put("/log/*", apiBehavior(caches.files()).build());
         behaviors.put("/assets/*", assets());
         behaviors.put("/images/*", images());
         return behaviors;
