@@ -1,10 +1,14 @@
 // Merkle tree hashes as in RFC 6962.
-import { digest, toHex } from "./sha256";
+import { digest, type Hash, toHex } from "./sha256";
 
 const [LEAF, NODE] = [0, 1];
 
-export function leafHash(content: string): Promise<Uint8Array<ArrayBuffer>> {
-  return digest(concat(LEAF, new TextEncoder().encode(content)));
+export function leafHash(content: string | Uint8Array): Promise<Hash> {
+  return digest(concat(LEAF, typeof content === "string" ? new TextEncoder().encode(content) : content));
+}
+
+export function nodeHash(left: Hash, right: Hash): Promise<Hash> {
+  return digest(concat(NODE, left, right));
 }
 
 export async function merkleRoot(leaves: readonly Uint8Array<ArrayBuffer>[]): Promise<string> {
@@ -13,14 +17,14 @@ export async function merkleRoot(leaves: readonly Uint8Array<ArrayBuffer>[]): Pr
   for (const leaf of leaves) {
     let hash = leaf;
     for (let rest = size; rest % 2 === 1; rest = Math.floor(rest / 2)) {
-      hash = await digest(concat(NODE, complete.pop() ?? hash, hash));
+      hash = await nodeHash(complete.pop() ?? hash, hash);
     }
     complete.push(hash);
     size++;
   }
   let root = complete.pop() ?? (await digest(new Uint8Array()));
   while (complete.length > 0) {
-    root = await digest(concat(NODE, complete.pop() ?? root, root));
+    root = await nodeHash(complete.pop() ?? root, root);
   }
   return toHex(root);
 }

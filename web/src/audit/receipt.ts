@@ -3,12 +3,19 @@ import type { Schemas } from "../api/types";
 import { canonicalJson } from "./canonical-json";
 import { sha256Hex } from "./sha256";
 
-/** Returns null if the text is not a receipt. */
-export function parseReceipt(text: string): Schemas["Receipt"] | null {
+/** A receipt as a voter has kept it. */
+export interface KeptReceipt {
+  receipt: Schemas["Receipt"];
+  receiptSignature?: string | null;
+}
+
+/** Reads a receipt, alone or beside its signature. Returns null if the text is neither. */
+export function parseReceipt(text: string): KeptReceipt | null {
   try {
-    const value = JSON.parse(text);
+    const file = JSON.parse(text);
+    const { receipt, receiptSignature } = "receipt" in file ? file : { receipt: file, receiptSignature: null };
     const needed = ["proposalId", "voterId", "choice", "weight", "rulesHash", "nonce", "castAt", "ballotHash"];
-    return value !== null && typeof value === "object" && needed.every((name) => name in value) ? value : null;
+    return needed.every((name) => name in receipt) ? { receipt, receiptSignature } : null;
   } catch {
     return null;
   }

@@ -1,5 +1,7 @@
 // SHA-256 by Web Crypto.
 
+export type Hash = Uint8Array<ArrayBuffer>;
+
 /** Browsers have SHA-256 only on https and localhost. */
 export function canHash(): boolean {
   return typeof crypto.subtle !== "undefined";
@@ -13,6 +15,10 @@ export async function sha256Hex(content: string | Uint8Array<ArrayBuffer>): Prom
 export async function digest(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer>> {
   // compat api.Crypto.subtle: the page that checks results asks canHash() first.
   return new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
+}
+
+export function fromHex(text: string): Hash {
+  return Uint8Array.from(text.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16));
 }
 
 export function toHex(bytes: Uint8Array): string {

@@ -353,13 +353,14 @@ describe("a receipt", () => {
     await page.getByRole("link", { name: "Check the result" }).click();
     const field = page.getByLabel("The file of your receipt");
     await field.setInputFiles({ name: "receipt.json", mimeType: "application/json", buffer: Buffer.from(text) });
-    await page.getByText("The weight is the one in the list of voters").waitFor();
+    await page.getByText("The vote on this receipt was counted.").waitFor();
     expect(await page.locator(".findings .wrong").count()).toBe(0);
     await expectAccessible(page);
 
     const changed = text.replace('"choice":1', '"choice":2');
     await field.setInputFiles({ name: "changed.json", mimeType: "application/json", buffer: Buffer.from(changed) });
-    await page.locator(".findings .wrong", { hasText: "The receipt is unchanged" }).waitFor();
+    await page.locator(".findings .wrong", { hasText: "The receipt was changed." }).waitFor();
+    expect(await page.locator(".ballot-paper").count()).toBe(0);
 
     await field.setInputFiles({ name: "cat.json", mimeType: "application/json", buffer: Buffer.from("[]") });
     await page.getByText("This file is not a receipt.").waitFor();

@@ -6,7 +6,6 @@ const built = buildSync({
   stdin: {
     contents: `
       export { canonicalJson } from "./audit/canonical-json";
-      export { voterLeafHash, sourcesRootOf } from "./audit/electorate-hashes";
       export { sha256Hex } from "./audit/sha256";
       export { countVote } from "./count/count";
       export { decidedBy } from "./count/decided-by";
@@ -20,13 +19,6 @@ const built = buildSync({
 });
 const code = Buffer.from(built.outputFiles[0].contents).toString("base64");
 
-export const {
-  canonicalJson,
-  voterLeafHash,
-  sourcesRootOf,
-  countVote,
-  decidedBy,
-  withDefaultRules,
-  sha256Hex,
-  withRepresentedQuorum,
-} = await import(/* @vite-ignore */ `data:text/javascript;base64,${code}`);
+export const { canonicalJson, countVote, decidedBy, withDefaultRules, sha256Hex, withRepresentedQuorum } = await import(
+  /* @vite-ignore */ `data:text/javascript;base64,${code}`
+);

@@ -178,7 +178,7 @@ export function createData() {
           ofHarbour
             .slice(2)
             .filter(({ starts }) => starts < 0)
-            .map(({ title }) => [idOf(title), { choice: 1, castAt: at(-3) }]),
+            .map(({ title, ends }) => [idOf(title), { choice: 1, castAt: at(Math.min(-3, ends - 1)) }]),
         ),
       ],
     ]),

@@ -85,6 +85,9 @@ export async function startMock({ port = 0, site = DIST, beforePage = () => {}, 
       if (isApi(url.pathname)) {
         checkResponse(request.method, url.pathname, response, report);
         await answer(routes, data, request, url, response, report);
+      } else if (url.pathname.startsWith("/log/")) {
+        const body = data.log.at(url.pathname);
+        response.writeHead(body === null ? 404 : 200).end(body);
       } else if (url.pathname === "/health") {
         const health = healthOf(data.health);
         send(response, health.status === "DOWN" ? 503 : 200, health);

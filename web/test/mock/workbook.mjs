@@ -30,7 +30,7 @@ export function workbook(rows) {
   });
 }
 
-function zip(files) {
+export function zip(files) {
   const parts = [];
   const contents = [];
   let offset = 0;

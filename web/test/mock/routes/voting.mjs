@@ -1,10 +1,12 @@
 // Mock routes for ballots, tallies and results, which are really counted. `data.hasStreams` enables live tallies;
 // `data.isDown` drops the responses to ballots.
 import { createHash } from "node:crypto";
-import { canonicalJson, countVote, decidedBy, sourcesRootOf, voterLeafHash, withDefaultRules } from "../app-code.mjs";
+import { canonicalJson, countVote, decidedBy, withDefaultRules } from "../app-code.mjs";
+import { archiveOf, electorateOf, hexRootOf } from "../archive.mjs";
 import { ballotsOf } from "../ballots.mjs";
 import { memberOf } from "../community.mjs";
 import { idOf } from "../data.mjs";
+import { createLog } from "../log.mjs";
 import { ApiError, created, Download, pageOf, signedIn } from "../server.mjs";
 import { voteState } from "../views.mjs";
 import { workbook } from "../workbook.mjs";
@@ -37,6 +39,7 @@ function fileOf(name, { query }, table) {
 }
 
 export default (data) => {
+  data.log = createLog();
   /** Freezes the rules of a proposal. Tests make a vote of any system with it. */
   data.freeze = (proposal, changes = {}) => {
     Object.assign(proposal, changes);
@@ -75,17 +78,23 @@ export default (data) => {
       return ballot === undefined ? [] : [complete(proposal, person, ballot)];
     });
     const voters = new Set(own.map(({ voterId }) => voterId));
-    return [...own, ...ballotsOf(proposal, data.people).filter(({ voterId }) => !voters.has(voterId))].map(
-      (ballot) => ({
-        castAt: proposal.startsAt,
-        ballotHash: hash(canonicalJson([proposal.id, ballot.voterId, ballot.choice])),
-        ...ballot,
+    const others = ballotsOf(proposal, data.people).filter(({ voterId }) => !voters.has(voterId));
+    return [
+      ...own,
+      ...others.map((ballot) => {
+        const cast = { ...ballot, castAt: proposal.startsAt };
+        store(proposal, { id: ballot.voterId, weight: ballot.weight }, cast);
+        return { ...cast, ballotHash: cast.receipt.ballotHash };
       }),
-    );
+    ];
   };
   const complete = (proposal, person, ballot) => {
     if (ballot.receipt === undefined) {
       store(proposal, person, ballot);
+    }
+    if (ballot.loggedAs !== ballot.receipt.ballotHash) {
+      ballot.loggedAs = ballot.receipt.ballotHash;
+      data.log.add(proposal.id, ballot.loggedAs);
     }
     const { receipt, reason } = ballot;
     const { voterId, revision, choice, weight, ballotHash, castAt } = receipt;
@@ -100,6 +109,7 @@ export default (data) => {
       ballotHash,
       castAt,
       receipt,
+      receiptSignature: data.log.signReceipt(canonicalJson(receipt)),
     };
   };
   /** Adds the receipt. */
@@ -163,6 +173,7 @@ export default (data) => {
       leading: Number(best.score) > 0 ? best.choice : null,
     };
   };
+  const electorateRootOf = (proposal) => hexRootOf(electorateOf(all(proposal), counted(proposal).eligible));
   const resultOf = (proposal) => {
     const result = {
       ...counted(proposal),
@@ -172,7 +183,7 @@ export default (data) => {
       endsAt: proposal.endsAt,
       scheduledEndsAt: proposal.endsAt,
       rulesHash: proposal.rulesHash,
-      electorateRoot: hash(proposal.id),
+      electorateRoot: electorateRootOf(proposal),
     };
     return {
       proposalId: proposal.id,
@@ -200,7 +211,7 @@ export default (data) => {
           overriddenBy: by && idOf(by),
         }))
       : [];
-  const voterOf = async (proposal, id) => {
+  const voterOf = (proposal, id) => {
     const person = data.people.find((one) => one.id === id);
     if (person === undefined || !memberOf(data, proposal.spaceId, id)) {
       throw new ApiError(404, "not-found");
@@ -208,6 +219,7 @@ export default (data) => {
     const sum = (flows) => flows.reduce((together, { amount }) => together + BigInt(amount), 0n);
     const received = flowsTo(person);
     const back = sum(received.filter(({ overriddenBy }) => overriddenBy !== null));
+    const sources = received.map(({ ownerId, amount, path }) => canonicalJson({ ownerId, amount, path }));
     const entry = {
       proposalId: proposal.id,
       userId: id,
@@ -215,7 +227,7 @@ export default (data) => {
       receivedWeight: String(sum(received)),
       overriddenWeight: sealed(proposal) ? null : String(back),
       weight: person.weight,
-      sourcesRoot: await sourcesRootOf(received),
+      sourcesRoot: sources.length === 0 ? null : hexRootOf(sources),
       received,
       given:
         person.handle === "mei"
@@ -230,7 +242,7 @@ export default (data) => {
             ]
           : [],
     };
-    return { ...entry, leafHash: await voterLeafHash(entry) };
+    return { ...entry, leafHash: hash(canonicalJson(entry)) };
   };
   const mayVote = (asked, proposal) => {
     const me = signedIn(asked);
@@ -372,8 +384,14 @@ export default (data) => {
       const headers = { "Content-Disposition": `attachment; filename="vote-${id}.json"` };
       return answer(asked.response, 200, "application/json", file, headers);
     },
+    "GET /api/v1/proposals/{id}/ballots/export/archive": (asked) => {
+      const proposal = open(asked);
+      const zip = archiveOf(data.log, proposal, resultOf(proposal), all(proposal));
+      const headers = { "Content-Disposition": `attachment; filename="archive-${proposal.id}.zip"` };
+      return answer(asked.response, 200, "application/zip", zip, headers);
+    },
     "GET /api/v1/proposals/{id}/ballots": (asked) => {
-      const ballots = all(open(asked)).map(({ receipt, proposalId, ...ballot }) => ballot);
+      const ballots = all(open(asked)).map(({ receipt, receiptSignature, proposalId, ...ballot }) => ballot);
       return pageOf(ballots, asked.query);
     },
     "GET /api/v1/proposals/{id}/ballots/export": (asked) => fileOf("ballots", asked, csv(open(asked))),
@@ -395,12 +413,21 @@ export default (data) => {
         state: "READY",
         voters: data.people.length,
         totalWeight: "400",
-        merkleRoot: hash(id),
+        merkleRoot: electorateRootOf(find(asked)),
         readyAt: startsAt,
       };
     },
+    "GET /api/v1/proposals/{id}/electorate/voters": (asked) => {
+      const proposal = find(asked);
+      const members = data.people.filter(({ id }) => memberOf(data, proposal.spaceId, id));
+      const voters = members.map(({ id }) => voterOf(proposal, id));
+      return pageOf(
+        voters.map(({ userId, ownWeight, receivedWeight }) => ({ userId, ownWeight, receivedWeight })),
+        asked.query,
+      );
+    },
     "GET /api/v1/proposals/{id}/electorate/{userId}": (asked) => voterOf(find(asked), asked.params.userId),
-    "GET /api/v1/proposals/{id}/electorate/{userId}/received": async (asked) =>
-      pageOf((await voterOf(find(asked), asked.params.userId)).received, asked.query),
+    "GET /api/v1/proposals/{id}/electorate/{userId}/received": (asked) =>
+      pageOf(voterOf(find(asked), asked.params.userId).received, asked.query),
   };
 };

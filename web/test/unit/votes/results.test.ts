@@ -1,6 +1,5 @@
-// Tests what results show, and the parser of exported ballots.
+// Tests what results show.
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
-import { parseBallotCsv, parseCsv } from "../../../src/audit/ballot-csv";
 import { countVote } from "../../../src/count/count";
 import { decidedBy } from "../../../src/count/decided-by";
 import { withDefaultRules } from "../../../src/count/defaults";
@@ -85,23 +84,4 @@ it.each([
   } as const;
 
   expect(decidedBy(countVote({ ...vote, eligible: { weight: "10", voters: "10" } }))).toBe(expected);
-});
-
-it("reads the exported ballots, with quotes and line breaks in reasons", () => {
-  const table = [
-    "\ufeffvoterId,choiceText,choice,weight,castWeight,reason,castAt,revision,ballotHash",
-    'a,"x; y","[1,2]",3,3,"Because ""so""\r\nand so",2026-01-01T00:00:00Z,1,aa',
-    'b,"x; y","[1,2]",3,4,,2026-01-01T00:00:00Z,2,bb',
-    "c,x,[1],0,1,,2026-01-01T00:00:00Z,1,cc",
-    "",
-  ].join("\r\n");
-
-  const { groups, ballots } = parseBallotCsv(table);
-
-  expect([...parseCsv(table)].map((row) => row.length)).toEqual([9, 9, 9, 9]);
-  expect(groups).toEqual([
-    { choice: [1, 2], weight: 3n, ballots: 2n },
-    { choice: [1], weight: 0n, ballots: 1n },
-  ]);
-  expect(ballots.get("b")).toEqual({ voterId: "b", revision: 2, ballotHash: "bb" });
 });

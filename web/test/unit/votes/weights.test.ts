@@ -1,6 +1,5 @@
 // Tests the formatting and parsing of weights with decimals and units.
 import { afterEach, beforeAll, expect, it } from "vitest";
-import { parseBallotCsv } from "../../../src/audit/ballot-csv";
 import { countVote } from "../../../src/count/count";
 import { Ratio } from "../../../src/count/ratio";
 import { setLanguage } from "../../../src/i18n/language";
@@ -84,9 +83,3 @@ it.each(SAMPLE_VOTES.map((vote) => [vote.system, vote] as const))(
     expect(shown.endsWith("shares")).toBe(!countsVictories && !["score", "borda", "quadratic"].includes(system));
   },
 );
-
-it("counts exported amounts in the smallest unit", () => {
-  const table = "voterId,choice,weight,revision,ballotHash,unit,decimals\r\na,1,12.5,1,h,m²,2\r\nb,2,3,1,h,m²,2\r\n";
-
-  expect(parseBallotCsv(table).groups.map(({ weight }) => weight)).toEqual([1250n, 300n]);
-});

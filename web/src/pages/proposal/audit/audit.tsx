@@ -1,7 +1,5 @@
-import { useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
-import type { BallotTable } from "../../../audit/ballot-csv";
 import { canHash } from "../../../audit/sha256";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -9,13 +7,15 @@ import { Notice } from "../../../components/page/notice";
 import { Page, Section } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
 import type { PageProps } from "../../../shell/router";
-import { HashChecks } from "./hash-checks";
+import { Downloads } from "./downloads";
 import { ReceiptCheck } from "./receipt-check";
-import { RecountSection } from "./recount-section";
+import { ResultCheck } from "./result-check";
+import { RulesCheck } from "./rules-check";
+import { useVerifier } from "./use-verifier";
 
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
-/** The audit page of a vote: the browser recomputes its hashes, recounts its ballots and verifies receipts. */
+/** The audit page of a vote: the browser verifies its result and receipts with the public log. */
 export default function AuditPage({ params: { id = "" } }: PageProps) {
   const proposal = useGet("/api/v1/proposals/{id}", { path: { id } });
   const result = useGet("/api/v1/proposals/{id}/result", { path: { id } });
@@ -39,26 +39,27 @@ export default function AuditPage({ params: { id = "" } }: PageProps) {
 }
 
 function Checks({ proposal, result }: { proposal: Schemas["Proposal"]; result: Schemas["ResultView"] | null }) {
-  // Downloaded once, for the recount and for all receipts.
-  const [table, setTable] = useState<BallotTable | null>(null);
+  const verifier = useVerifier(proposal, result);
   if (!canHash()) {
     return <Notice>{text("needs-https")}</Notice>;
   }
   return (
     <>
-      <Section title={text("hashes")}>
-        <HashChecks proposal={proposal} result={result} />
-      </Section>
-      <Section title={text("count")}>
-        {result ? (
-          <RecountSection proposal={proposal} result={result} table={table} onRead={setTable} />
+      <Section title={text(result ? "count" : "hashes")}>
+        {result && verifier ? (
+          <ResultCheck proposal={proposal} result={result} verifier={verifier} />
         ) : (
-          <p class="quiet">{text("count.later")}</p>
+          <RulesCheck proposal={proposal} />
         )}
       </Section>
       <Section title={text("receipt")}>
-        <ReceiptCheck proposal={proposal} table={table} onRead={setTable} />
+        <ReceiptCheck proposal={proposal} verifier={verifier} />
       </Section>
+      {result && (
+        <Section title={text("archive")}>
+          <Downloads id={proposal.id} />
+        </Section>
+      )}
     </>
   );
 }

@@ -29,3 +29,7 @@ export function FindingList({ of }: { of: readonly Finding[] }) {
     </ul>
   );
 }
+
+export function Hash({ of }: { of: string | null }) {
+  return of && <code class="hash">{of}</code>;
+}

@@ -1,83 +1,82 @@
-import { useId, useState } from "preact/hooks";
+import { useId, useRef, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
-import type { BallotTable } from "../../../audit/ballot-csv";
-import { sourcesRootOf, voterLeafHash } from "../../../audit/electorate-hashes";
-import { hasValidHash, parseReceipt } from "../../../audit/receipt";
+import { type KeptReceipt, parseReceipt } from "../../../audit/receipt";
+import { Findings } from "../../../audit/verify/findings";
+import { isGenuine, placeInLog, placeInResult } from "../../../audit/verify/verify-receipt";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { ActionButton } from "../../../components/form/action-button";
+import { Notice } from "../../../components/page/notice";
 import { Time } from "../../../components/text/time";
 import { type DisplayError, useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
 import { ballotSpecOf } from "../vote/ballot-spec";
-import { downloadBallots } from "./download-ballots";
-import { type Finding, FindingList } from "./findings";
+import { Discrepancies } from "./discrepancies";
+import type { Verifier } from "./use-verifier";
 
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
 interface Props {
   proposal: Schemas["Proposal"];
-  table: BallotTable | null;
-  onRead(table: BallotTable): void;
+  /** Null until the vote is decided. */
+  verifier: Verifier | null;
 }
 
 interface Checked {
   receipt: Schemas["Receipt"];
-  findings: Finding[];
+  findings: Findings;
+  /** Null if it could not be looked for. */
+  place: "counted" | "replaced" | "logged" | "unlogged" | null;
 }
 
-/** Verifies a receipt: its hash, and that its ballot is among those that were counted. */
-export function ReceiptCheck({ proposal, table, onRead }: Props) {
+/** Verifies a receipt, and gives one verdict. It shows the receipt's content only if nothing is wrong. */
+export function ReceiptCheck({ proposal, verifier }: Props) {
   const me = useStore(account);
   const describeError = useDescribeError();
   const id = useId();
+  const field = useRef<HTMLInputElement>(null);
   const [checked, setChecked] = useState<Checked | null>(null);
   const [error, setError] = useState<string | null>(null);
 
-  const check = async (find: () => Promise<Schemas["Receipt"] | null>) => {
+  const check = async (find: () => Promise<KeptReceipt | null>) => {
     setError(null);
     setChecked(null);
     try {
-      const receipt = await find();
-      if (receipt === null) {
+      const kept = await find();
+      if (kept === null) {
         setError(text("receipt.none"));
         return;
       }
-      const isOfThis = receipt.proposalId === proposal.id && receipt.rulesHash === proposal.rulesHash;
-      const findings = [
-        { title: text("receipt.genuine"), isRight: await hasValidHash(receipt) },
-        { title: text("receipt.of-this"), isRight: isOfThis },
-      ];
-      setChecked({ receipt, findings: isOfThis ? [...findings, ...(await lookUp(receipt))] : findings });
+      const findings = new Findings();
+      const place = (await isGenuine(kept, proposal, findings)) ? await placeOf(kept, verifier, findings) : null;
+      setChecked({ receipt: kept.receipt, findings, place });
     } catch (failure) {
-      const problem = failure as DisplayError;
-      setError(problem.code === "result-sealed" ? text("receipt.sealed") : describeError(problem));
+      setError(describeError(failure as DisplayError));
     }
   };
-
-  const lookUp = async (receipt: Schemas["Receipt"]): Promise<Finding[]> => {
-    const all = table ?? (await downloadBallots(proposal.id));
-    onRead(all);
-    const listed = all.ballots.get(receipt.voterId);
-    const isReplaced = listed !== undefined && listed.revision > receipt.revision;
-    return [
-      {
-        title: text(isReplaced ? "receipt.replaced" : "receipt.listed"),
-        isRight: isReplaced || listed?.ballotHash === receipt.ballotHash,
-      },
-      { title: text("receipt.entry"), isRight: await isElectorateEntryValid(receipt) },
-    ];
+  const checkMine = () => {
+    // Otherwise the verdict would seem to be about the chosen file.
+    if (field.current) {
+      field.current.value = "";
+    }
+    return check(async () => (await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } })).data);
   };
 
   return (
     <div class="stack">
       <p>{text("receipt.hint")}</p>
+      {me && (
+        <p class="row">
+          <ActionButton onPress={checkMine}>{text("receipt.mine")}</ActionButton>
+        </p>
+      )}
       <div class="field">
         <label for={id}>{text("receipt.file")}</label>
         <input
           id={id}
+          ref={field}
           type="file"
           accept=".json,application/json"
           onChange={({ currentTarget }) => {
@@ -88,45 +87,44 @@ export function ReceiptCheck({ proposal, table, onRead }: Props) {
           }}
         />
       </div>
-      {me && (
-        <p class="row">
-          <ActionButton onPress={() => check(() => loadMyReceipt(proposal.id))}>{text("receipt.mine")}</ActionButton>
-        </p>
-      )}
       <div role="status">
         {error && <p class="error">{error}</p>}
-        {checked && (
-          <div class="stack">
-            <FindingList of={checked.findings} />
-            <div class="ballot-paper">
-              <ChoiceSummary {...ballotSpecOf(proposal)} choice={checked.receipt.choice} />
-              <p class="quiet small">
-                <Time at={checked.receipt.castAt} />
-              </p>
-            </div>
-          </div>
-        )}
+        {checked && <Verdict proposal={proposal} {...checked} />}
       </div>
     </div>
   );
 }
 
-async function loadMyReceipt(id: string): Promise<Schemas["Receipt"] | null> {
-  return (await api.get("/api/v1/proposals/{id}/ballot", { path: { id } })).data.receipt;
+async function placeOf(kept: KeptReceipt, verifier: Verifier | null, findings: Findings): Promise<Checked["place"]> {
+  if (verifier === null) {
+    return placeInLog(kept, findings);
+  }
+  const { read, findings: ofVote } = await verifier.run();
+  findings.require(ofVote.wrong.size === 0, "receipt-vote");
+  return read && placeInResult(kept, read, findings);
 }
 
-/** Whether the voter's own and delegated weight match the hashes of the frozen electorate. */
-async function isElectorateEntryValid({ proposalId: id, voterId: userId }: Schemas["Receipt"]): Promise<boolean> {
-  const { data: voter } = await api.get("/api/v1/proposals/{id}/electorate/{userId}", { path: { id, userId } });
-  const flows: Schemas["Flow"][] = [];
-  for (let cursor: string | undefined, isMore = BigInt(voter.receivedWeight) > 0n; isMore; ) {
-    const { data: page } = await api.get("/api/v1/proposals/{id}/electorate/{userId}/received", {
-      path: { id, userId },
-      query: { cursor, limit: 100 },
-    });
-    flows.push(...page.items);
-    cursor = page.nextCursor ?? undefined;
-    isMore = cursor !== undefined;
+function Verdict({ proposal, receipt, findings, place }: Checked & Pick<Props, "proposal">) {
+  if (place === null || findings.wrong.size > 0) {
+    return <Discrepancies verdict={text("receipt.failed")} findings={findings} />;
   }
-  return (await voterLeafHash(voter)) === voter.leafHash && (await sourcesRootOf(flows)) === voter.sourcesRoot;
+  const isGood = (place === "counted" || place === "logged") && !findings.isUnsigned;
+  return (
+    <div class="stack">
+      <Notice icon={isGood ? "check" : "alert"} tone={isGood ? "good" : "info"}>
+        <p>
+          <strong>{text(`receipt.${place}`)}</strong>
+        </p>
+        {findings.isUnsigned && <p>{text("unsigned")}</p>}
+      </Notice>
+      {place !== "unlogged" && (
+        <div class="ballot-paper">
+          <ChoiceSummary {...ballotSpecOf(proposal)} choice={receipt.choice} />
+          <p class="quiet small">
+            <Time at={receipt.castAt} />
+          </p>
+        </div>
+      )}
+    </div>
+  );
 }

@@ -1,10 +1,12 @@
 // The user's stored ballot with its receipt, and the button to change it.
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { canonicalJson } from "../../../audit/canonical-json";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { saveFile } from "../../../components/file/save-file";
+import { ActionButton } from "../../../components/form/action-button";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Icon } from "../../../components/picture/icon";
 import { CopyButton } from "../../../components/text/copy-button";
@@ -38,6 +40,12 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
     // The text that the server hashed, so that programs can check the file as it is.
     const name = `receipt-${proposal.number}-${receipt.revision}.json`;
     saveFile(new File([canonicalJson(receipt)], name, { type: "application/json" }));
+  };
+  const saveSigned = async () => {
+    const { data } = await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } });
+    const signed = canonicalJson({ receipt: data.receipt, receiptSignature: data.receiptSignature });
+    const name = `receipt-${proposal.number}-${data.revision}-signed.json`;
+    saveFile(new File([signed], name, { type: "application/json" }));
   };
   return (
     <div class="stack stored">
@@ -74,6 +82,12 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
             <p class="row">
               <CopyButton value={receipt.ballotHash} />
               <a href={`/p/${proposal.id}/check`}>{text("receipt.check")}</a>
+            </p>
+            <p>{text("save-signed.hint")}</p>
+            <p class="row">
+              <ActionButton kind="small" onPress={saveSigned}>
+                {text("save-signed")}
+              </ActionButton>
             </p>
           </>
         )}

@@ -19,6 +19,7 @@ const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 /** Counting takes a few seconds. */
 const POLL_INTERVAL = 4000;
 
+const VoterList = lazy(() => import("./voter-list"), [], <Skeleton />);
 const DelegatedVotes = lazy(() => import("./delegated-votes"), [], <Skeleton />);
 
 export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
@@ -56,6 +57,7 @@ export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
           <Disclosure title={text("mine")}>{() => <StoredBallot proposal={proposal} ballot={mine} />}</Disclosure>
         )}
         {data && <WhoVotedHow proposal={proposal} />}
+        {data && <Disclosure title={text("voters")}>{() => <VoterList proposal={proposal} />}</Disclosure>}
         {data && rules?.delegation?.depth !== "0" && (
           <Disclosure title={text("delegated")}>{() => <DelegatedVotes proposal={proposal} />}</Disclosure>
         )}

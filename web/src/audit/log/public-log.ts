@@ -1,0 +1,63 @@
+// Reads the public log. Nothing in it is trusted until it fits a signed checkpoint.
+import { networkProblem, readProblem } from "../../api/problem";
+import type { Hash } from "../sha256";
+import { ENTRY_LENGTH, rootOf } from "./tree";
+
+const WIDTH = 256;
+const HASH_LENGTH = 32;
+
+/** Gets what is at `/log/<path>`. Throws a `Problem`. */
+export async function fetchLog(path: string): Promise<Response> {
+  const response = await fetch(`/log/${path}`).catch((cause) => Promise.reject(networkProblem(cause)));
+  if (!response.ok) {
+    throw await readProblem(response);
+  }
+  return response;
+}
+
+/** The verifier keys of checkpoints and receipts. */
+export async function fetchKeys(): Promise<string[]> {
+  const { checkpoints, receipts } = await (await fetchLog("keys")).json();
+  return [...checkpoints, ...receipts].map(({ key }: { key: string }) => key);
+}
+
+/** The tiles of the log at one size. Keeps the last one, because they are read in order. */
+export class Tiles {
+  private last: { path: string; bytes: Uint8Array<ArrayBuffer> } | null = null;
+
+  constructor(private readonly size: number) {}
+
+  async entry(position: number): Promise<Uint8Array<ArrayBuffer>> {
+    // Each has its length before it, in two bytes.
+    const at = (position % WIDTH) * (2 + ENTRY_LENGTH) + 2;
+    return (await this.tile("entries", position, this.size)).slice(at, at + ENTRY_LENGTH);
+  }
+
+  /** The root of a subtree whose size is a power of two; null for other ranges. */
+  subtree(from: number, to: number): Promise<Hash> | null {
+    let [level, span] = [0, 1];
+    while (span * WIDTH <= to - from) {
+      [level, span] = [level + 1, span * WIDTH];
+    }
+    const node = async (number: number) => {
+      const at = (number % WIDTH) * HASH_LENGTH;
+      return (await this.tile(level, number, Math.floor(this.size / span))).slice(at, at + HASH_LENGTH);
+    };
+    return 2 ** Math.round(Math.log2(to - from)) === to - from
+      ? rootOf(from / span, to / span, (first, end) => (end - first === 1 ? node(first) : null))
+      : null;
+  }
+
+  /** The tile that has item `number` of the `items` of a level. */
+  private async tile(level: number | "entries", number: number, items: number): Promise<Uint8Array<ArrayBuffer>> {
+    const index = Math.floor(number / WIDTH);
+    const digits = String(index);
+    const groups = digits.padStart(Math.ceil(digits.length / 3) * 3, "0").replace(/\d{3}(?=\d)/g, "x$&/");
+    const width = items - index * WIDTH;
+    const path = `tile/${level}/${groups}${width < WIDTH ? `.p/${width}` : ""}`;
+    if (this.last?.path !== path) {
+      this.last = { path, bytes: new Uint8Array(await (await fetchLog(path)).arrayBuffer()) };
+    }
+    return this.last.bytes;
+  }
+}

@@ -1,0 +1,53 @@
+// Keeps the newest checkpoint that this browser has seen, to notice when the log is rewritten.
+import type { Problem } from "../../api/problem";
+import type { Hash } from "../sha256";
+import { type Checkpoint, parseCheckpoint, toBase64 } from "./note";
+import { Tiles } from "./public-log";
+import { rootOf } from "./tree";
+
+const NAME = "log-checkpoint";
+
+export function rememberedNote(): string | null {
+  return localStorage.getItem(NAME);
+}
+
+export function forgetCheckpoint(): void {
+  localStorage.removeItem(NAME);
+}
+
+/**
+ * Compares a signed checkpoint with the remembered one, and remembers the later of the two if it continues the other.
+ * Otherwise the remembered one stays, as evidence.
+ */
+export async function continueLog(shown: Checkpoint): Promise<"forked" | "stale" | "restored" | null> {
+  const known = parseCheckpoint(rememberedNote() ?? shown.note);
+  const [earlier, later] = known.size <= shown.size ? [known, shown] : [shown, known];
+  const isContinued = await continues(later, earlier).catch((problem: Problem) =>
+    problem.status === 404 ? null : Promise.reject(problem),
+  );
+  if (isContinued) {
+    localStorage.setItem(NAME, later.note);
+    return null;
+  }
+  if (known.origin !== shown.origin) {
+    return "restored";
+  }
+  return isContinued === null ? "stale" : "forked";
+}
+
+/** Computes both roots from the same subtrees. */
+async function continues(later: Checkpoint, earlier: Checkpoint): Promise<boolean> {
+  if (earlier.size === later.size) {
+    return earlier.root === later.root;
+  }
+  const tiles = new Tiles(later.size);
+  const read = new Map<string, Promise<Hash> | null>();
+  const subtree = (from: number, to: number) => {
+    const range = `${from} ${to}`;
+    const hash = from < earlier.size && earlier.size < to ? null : (read.get(range) ?? tiles.subtree(from, to));
+    read.set(range, hash);
+    return hash;
+  };
+  const rootAt = async ({ size }: Checkpoint) => toBase64(await rootOf(0, size, subtree));
+  return (await rootAt(earlier)) === earlier.root && (await rootAt(later)) === later.root;
+}

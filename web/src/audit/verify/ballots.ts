@@ -1,0 +1,121 @@
+// Checks each ballot against its receipt, the log, the rules and the electorate, and groups them for the count.
+import type { Schemas } from "../../api/types";
+import type { BallotGroup } from "../../count/model";
+import { canonicalJson } from "../canonical-json";
+import { hasValidHash } from "../receipt";
+import { sha256Hex } from "../sha256";
+import type { Archive } from "./archive";
+import { delegatedAfter, type Electorate } from "./electorate";
+import type { Findings } from "./findings";
+import type { Records, ShownVote } from "./records";
+import { isValidChoice } from "./valid-choice";
+
+interface StoredBallot {
+  voterId: string;
+  choice: unknown;
+  weight: string;
+  reason: string | null;
+  receipt: Schemas["Receipt"] | null;
+}
+
+/** What the earlier checks have read. */
+interface Context {
+  vote: ShownVote;
+  numbers: ReadonlyMap<string, number>;
+  records: Records;
+  electorate: Electorate;
+}
+
+export interface Ballots {
+  /** By the id of the voter. */
+  counted: Map<string, { revision: number; ballotHash: string }>;
+  groups: BallotGroup[];
+  represented: bigint;
+}
+
+/** Reads the ballots twice: the weight of one depends on who else has voted. */
+export async function checkBallots(
+  archive: Archive,
+  context: Context,
+  findings: Findings,
+  onProgress: (part: number) => void,
+): Promise<Ballots> {
+  const { vote, electorate } = context;
+  const counted: Ballots["counted"] = new Map();
+  for await (const line of archive.lines("ballots.jsonl")) {
+    const { voterId, receipt }: StoredBallot = JSON.parse(line);
+    findings.require(!counted.has(voterId), "ballot", voterId);
+    counted.set(voterId, { revision: receipt?.revision ?? 0, ballotHash: receipt?.ballotHash ?? "" });
+  }
+  const { takenBack, represented } = delegatedAfter(electorate, counted);
+  const rulesHash = await sha256Hex(canonicalJson(vote.rules));
+  const groups = new Map<string, BallotGroup>();
+  let done = 0;
+  for await (const line of archive.lines("ballots.jsonl")) {
+    onProgress(done++ / counted.size);
+    const ballot: StoredBallot = JSON.parse(line);
+    const { voterId, receipt } = ballot;
+    const frozen = electorate.weights.get(voterId);
+    if (!receipt || frozen === undefined) {
+      findings.require(false, "ballot", voterId);
+      continue;
+    }
+    const weight = frozen - (takenBack.get(voterId) ?? 0n);
+    const cast = BigInt(receipt.weight);
+    findings.require(await matches(ballot, receipt, vote.id), "ballot", voterId);
+    findings.require(BigInt(ballot.weight) === weight && weight <= cast && cast <= frozen, "weight", voterId);
+    const isAllowed = receipt.rulesHash === rulesHash && keepsToRules(receipt, vote);
+    if (findings.require(isAllowed, "invalid", voterId)) {
+      const name = `${weight} ${canonicalJson(receipt.choice)}`;
+      groups.set(name, { choice: receipt.choice, weight, ballots: (groups.get(name)?.ballots ?? 0n) + 1n });
+    }
+  }
+  if (context.records.isLogged) {
+    checkOrder(counted, context, findings);
+  }
+  return { counted, groups: [...groups.values()], represented };
+}
+
+async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], proposalId: string): Promise<boolean> {
+  const reasonHash = typeof ballot.reason === "string" ? await sha256Hex(ballot.reason) : null;
+  return (
+    receipt.voterId === ballot.voterId &&
+    receipt.proposalId === proposalId &&
+    canonicalJson(receipt.choice) === canonicalJson(ballot.choice) &&
+    (receipt.reasonHash ?? null) === reasonHash &&
+    hasValidHash(receipt)
+  );
+}
+
+function keepsToRules(
+  { castAt, revision, choice }: Schemas["Receipt"],
+  { rules, result, choices }: ShownVote,
+): boolean {
+  const at = Date.parse(castAt);
+  return (
+    // Times have microseconds, which a date drops.
+    Date.parse(result.startsAt) <= at &&
+    at <= Date.parse(result.endsAt) &&
+    (revision === 1 || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&
+    isValidChoice(choice, choices.length, rules)
+  );
+}
+
+/** The archive does not show replaced ballots. So each entry without content must be one that a later ballot replaces. */
+function checkOrder(counted: Ballots["counted"], { numbers, records }: Context, findings: Findings): void {
+  const opened = records.of("ELECTORATE")[0]?.number ?? -1;
+  const closed = records.of("RESULT")[0]?.number ?? numbers.size;
+  const replaces = new Map(records.all.map(({ number }) => [number, 0]));
+  for (const [voterId, { revision, ballotHash }] of counted) {
+    const number = numbers.get(ballotHash) ?? -1;
+    if (findings.require(opened < number && number < closed, "ballot", voterId)) {
+      replaces.set(number, revision - 1);
+    }
+  }
+  let unexplained = 0;
+  for (let number = 0; number < numbers.size; number++) {
+    unexplained -= replaces.get(number) ?? -1;
+    findings.require(unexplained >= 0, "entries");
+  }
+  findings.require(unexplained <= 0, "dropped");
+}

@@ -1,0 +1,93 @@
+// Checks the electorate against its root, and finds the weight that each ballot must have.
+import { leafHash, merkleRoot } from "../merkle";
+import type { Hash } from "../sha256";
+import type { Archive } from "./archive";
+import type { Findings } from "./findings";
+import type { Records } from "./records";
+
+interface Flow {
+  /** The owner and all earlier delegates; the ballot of any of them takes it back. */
+  via: string[];
+  target: string;
+  amount: bigint;
+}
+
+export interface Electorate {
+  /** Each voter's weight with all that was delegated. */
+  weights: Map<string, bigint>;
+  flows: Flow[];
+  total: bigint;
+  size: number;
+}
+
+export async function checkElectorate(
+  archive: Archive,
+  root: string,
+  records: Records,
+  findings: Findings,
+): Promise<Electorate> {
+  const weights = new Map<string, bigint>();
+  const delegates = new Map<string, { received: bigint; sourcesRoot: string; sources: Hash[] }>();
+  const leaves: Hash[] = [];
+  let total = 0n;
+  for await (const line of archive.lines("electorate.jsonl")) {
+    const { voterId, ownWeight, receivedWeight, sourcesRoot } = JSON.parse(line);
+    const [own, received] = [BigInt(ownWeight), BigInt(receivedWeight)];
+    findings.require(!weights.has(voterId) && own >= 0n && received >= 0n, "electorate", voterId);
+    weights.set(voterId, own + received);
+    leaves.push(await leafHash(line));
+    total += own;
+    if (received > 0n || sourcesRoot !== undefined) {
+      delegates.set(voterId, { received, sourcesRoot, sources: [] });
+    }
+  }
+  findings.require((await merkleRoot(leaves)) === root, "electorate");
+
+  const flows: Flow[] = [];
+  for await (const line of archive.lines("flows.jsonl")) {
+    const { ownerId, amount, path } = JSON.parse(line);
+    const via: string[] = [ownerId, ...path.map(({ delegateId }: { delegateId: string }) => delegateId)];
+    const target = via.pop() ?? "";
+    findings.require(delegates.has(target) && via.length > 0 && BigInt(amount) >= 0n, "electorate", target);
+    delegates.get(target)?.sources.push(await leafHash(line));
+    flows.push({ via, target, amount: BigInt(amount) });
+  }
+  const arrived = sums(flows, ({ target }) => target);
+  for (const [id, { received, sourcesRoot, sources }] of delegates) {
+    findings.require(arrived.get(id) === received && (await merkleRoot(sources)) === sourcesRoot, "electorate", id);
+  }
+  for (const [id, given] of sums(flows, ({ via }) => via[0] ?? "")) {
+    findings.require(given <= (weights.get(id) ?? 0n) - (arrived.get(id) ?? 0n), "electorate", id);
+  }
+
+  for (const { fields } of records.of("INVITEE_ADMITTED")) {
+    const [inviteeId, voterId] = [String(fields.inviteeId), String(fields.voterId)];
+    const weight = weights.get(inviteeId);
+    weights.delete(inviteeId);
+    if (findings.require(weight !== undefined && !weights.has(voterId), "electorate", voterId)) {
+      weights.set(voterId, weight ?? 0n);
+    }
+  }
+  return { weights, flows, total, size: leaves.length };
+}
+
+/** What the ballots of `voters` take back from each delegate, and how many people their delegates still represent. */
+export function delegatedAfter(
+  { flows }: Electorate,
+  voters: { has(id: string): boolean },
+): { takenBack: Map<string, bigint>; represented: bigint } {
+  const isTakenBack = ({ via }: Flow) => via.some((id) => voters.has(id));
+  const used = flows.filter((flow) => voters.has(flow.target) && !isTakenBack(flow));
+  return {
+    takenBack: sums(flows.filter(isTakenBack), ({ target }) => target),
+    represented: BigInt(new Set(used.map(({ via }) => via[0])).size),
+  };
+}
+
+function sums(flows: readonly Flow[], idOf: (flow: Flow) => string): Map<string, bigint> {
+  const all = new Map<string, bigint>();
+  for (const flow of flows) {
+    all.set(idOf(flow), (all.get(idOf(flow)) ?? 0n) + flow.amount);
+  }
+  return all;
+}

@@ -1,0 +1,59 @@
+import { useState } from "preact/hooks";
+import { forgetCheckpoint, rememberedNote } from "../../../audit/log/remembered";
+import type { Findings } from "../../../audit/verify/findings";
+import { saveFile } from "../../../components/file/save-file";
+import { Notice } from "../../../components/page/notice";
+import { messages } from "../../../i18n/messages";
+
+const text = messages<typeof import("../../../i18n/check.en.json")>("check");
+
+const MOST_VOTERS = 20;
+
+/** The verdict of a check that has failed, with all that is wrong. */
+export function Discrepancies({ verdict, findings: { wrong } }: { verdict: string; findings: Findings }) {
+  return (
+    <div class="stack">
+      <Notice tone="danger">
+        <p>
+          <strong>{verdict}</strong>
+        </p>
+        <ul class="findings">
+          {[...wrong].map(([kind, voters]) => (
+            <li key={kind} class="wrong">
+              <div>
+                <p>{text(`wrong.${kind}`)}</p>
+                {[...voters].slice(0, MOST_VOTERS).map((id) => (
+                  <code key={id} class="hash">
+                    {id}
+                  </code>
+                ))}
+                {voters.size > MOST_VOTERS && <p class="quiet small">{text("wrong.more", { all: voters.size })}</p>}
+              </div>
+            </li>
+          ))}
+        </ul>
+        <p>{text("failed.next")}</p>
+      </Notice>
+      {(wrong.has("forked") || wrong.has("stale") || wrong.has("restored")) && <EarlierCheckpoint />}
+    </div>
+  );
+}
+
+/** The warning returns on each check until the person has saved the evidence. */
+function EarlierCheckpoint() {
+  const [note] = useState(rememberedNote);
+  if (note === null) {
+    return null;
+  }
+  const save = () => {
+    saveFile(new File([note], "checkpoint.txt", { type: "text/plain" }));
+    forgetCheckpoint();
+  };
+  return (
+    <p class="row">
+      <button type="button" class="button" onClick={save}>
+        {text("checkpoint.save")}
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,59 @@
+// Logs a decided vote of the mock, and packs its archive (docs/formats/archive.md).
+import { createHash } from "node:crypto";
+import { canonicalJson } from "./app-code.mjs";
+import { idOf } from "./data.mjs";
+import { leafOf, rootOf } from "./log.mjs";
+import { zip } from "./workbook.mjs";
+
+const hash = (text) => createHash("sha256").update(text).digest("hex");
+const lines = (all) => all.map((line) => `${line}\n`).join("");
+
+export const hexRootOf = (leaves) => rootOf(leaves.map(leafOf)).toString("hex");
+
+/** The leaves of an electorate of the voters, and of as many others as `eligible` says. */
+export function electorateOf(ballots, eligible) {
+  const rest = ballots.reduce((left, { weight }) => left - BigInt(weight), BigInt(eligible.weight));
+  const absent = Array.from({ length: Number(eligible.voters) - ballots.length }, (_, n) => ({
+    voterId: idOf(`absent ${n}`),
+    weight: n === 0 ? String(rest) : "0",
+  }));
+  return [...ballots, ...absent].map(({ voterId, weight }) =>
+    canonicalJson({ ownWeight: weight, receivedWeight: "0", voterId }),
+  );
+}
+
+/** Tests change the mock's votes at will, so each archive logs its vote anew, between entries of another. */
+export function archiveOf(log, proposal, { result, resultHash, outcome }, ballots) {
+  const { id: proposalId, spaceId, title, body, choices, rules, rulesHash, startsAt, endsAt } = proposal;
+  const records = [
+    { kind: "PUBLISHED", spaceId, title, bodyHash: hash(body), choices, rulesHash, startsAt, endsAt },
+    { kind: "ELECTORATE", merkleRoot: result.electorateRoot },
+    { kind: "RESULT", resultHash },
+  ].map((record) => canonicalJson({ ...record, proposalId }));
+  const cast = ballots.flatMap(({ revision, ballotHash }) => [
+    ...Array.from({ length: revision - 1 }, (_, n) => hash(`${ballotHash} ${n}`)),
+    ballotHash,
+  ]);
+  const hashes = [hash(records[0]), hash(records[1]), ...cast, hash(records[2])];
+  const positions = hashes.map((one, n) => {
+    log.add(idOf("another vote"), hash(`${log.entries.length} ${n}`));
+    return log.add(proposalId, one);
+  });
+  return zip({
+    "vote.json": JSON.stringify({ format: 1, title, body, choices, rules, outcome }),
+    "result.json": canonicalJson(result),
+    "keys.txt": lines(log.keys),
+    "checkpoint.txt": log.checkpoint(),
+    "consistency.txt": "old 0\n",
+    "entries.txt": lines(hashes.map((one, n) => `${positions[n]} ${one}`)),
+    "inclusion.txt": lines(log.inclusion(positions).map((subtree) => subtree.hash)),
+    "records.jsonl": lines(records),
+    "electorate.jsonl": lines(electorateOf(ballots, result.eligible)),
+    "flows.jsonl": "",
+    "ballots.jsonl": lines(
+      ballots.map(({ voterId, choice, weight, reason, receipt }) =>
+        JSON.stringify({ voterId, choice, weight, reason, receipt }),
+      ),
+    ),
+  });
+}

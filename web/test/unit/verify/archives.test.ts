@@ -1,0 +1,66 @@
+// Verifies the archives that TamperingIT has recorded after changing a real database.
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { Archive } from "../../../src/audit/verify/archive";
+import { verifyArchive } from "../../../src/audit/verify/verify-vote";
+
+const FOLDER = new URL("../../../../contracts/archives/", import.meta.url);
+
+const FOUND = {
+  untouched: [],
+  "dropped-ballot": ["dropped", "recount"],
+  "added-ballot": ["ballot"],
+  "earlier-ballot-put-back": ["dropped"],
+  "replayed-receipt": ["ballot"],
+  "changed-weight": ["weight"],
+  "changed-choice": ["ballot"],
+  "changed-receipt": ["ballot"],
+  "changed-reason": ["ballot"],
+  "changed-electorate": ["electorate"],
+  "changed-delegation": ["electorate"],
+  "changed-record": ["entries"],
+  "changed-result": ["result", "recount"],
+  "changed-outcome": ["recount"],
+  "dropped-before-the-result": ["dropped"],
+  "cut-before-the-result": ["weight", "recount"],
+  "edited-proposal": ["wording"],
+  "another-order": ["entries"],
+};
+
+async function verify(name, change = (shown) => shown) {
+  const zip = new Blob([readFileSync(new URL(`${name}.zip`, FOLDER))]);
+  const archive = await Archive.open(zip);
+  const result = JSON.parse(await archive.text("result.json"));
+  const shown = { ...JSON.parse(await archive.text("vote.json")), id: result.proposalId, result };
+  const { findings, read } = await verifyArchive(zip, change(shown), () => {});
+  return { wrong: [...findings.wrong.keys()], isProved: read?.isLogged && !findings.isUnsigned };
+}
+
+it("has an expectation for each recorded archive", () => {
+  expect(readdirSync(FOLDER).sort()).toEqual(
+    Object.keys(FOUND)
+      .map((name) => `${name}.zip`)
+      .sort(),
+  );
+});
+
+it("proves the untouched vote", async () => {
+  expect(await verify("untouched")).toEqual({ wrong: [], isProved: true });
+});
+
+it.each(Object.entries(FOUND).slice(1))("rejects %s", async (name, kinds) => {
+  expect((await verify(name)).wrong).toEqual(expect.arrayContaining(kinds));
+});
+
+it.each([{ title: "Another title" }, { body: "Plant four trees." }, { choices: ["Against", "For", "Abstain"] }])(
+  "rejects a page that shows %j with an untouched archive",
+  async (change) => {
+    expect((await verify("untouched", (shown) => ({ ...shown, ...change }))).wrong).toContain("wording");
+  },
+);
+
+it("rejects a file that is no archive", async () => {
+  const { findings, read } = await verifyArchive(new Blob(["<html>"]), { result: {} }, () => {});
+
+  expect([[...findings.wrong.keys()], read]).toEqual([["unreadable"], null]);
+});

@@ -1,0 +1,101 @@
+// Tests the checks that read the public log, with the log of the mock.
+import { beforeEach, expect, it, vi } from "vitest";
+import { isCheckpointSigned, isReceiptSigned, parseCheckpoint } from "../../../src/audit/log/note";
+import { continueLog, forgetCheckpoint, rememberedNote } from "../../../src/audit/log/remembered";
+import { searchGaps } from "../../../src/audit/verify/entries";
+import { Findings } from "../../../src/audit/verify/findings";
+import { placeInLog } from "../../../src/audit/verify/verify-receipt";
+import { createLog } from "../../mock/log.mjs";
+
+let log = createLog();
+const hashOf = (number) => number.toString(16).padStart(64, "0");
+const checkpoint = () => parseCheckpoint(log.checkpoint());
+
+function growTo(size, vote = "another") {
+  while (log.entries.length < size) {
+    log.add(vote, hashOf(log.entries.length));
+  }
+  return checkpoint();
+}
+
+beforeEach(() => {
+  log = createLog();
+  forgetCheckpoint();
+  vi.stubGlobal("fetch", async (path) => {
+    const body = log.at(path);
+    return new Response(body, { status: body === null ? 404 : 200 });
+  });
+});
+
+it("follows a log that grows across tiles, and keeps its newest checkpoint", async () => {
+  const early = growTo(1);
+  for (const size of [1, 2, 7, 255, 256, 257, 513, 1100]) {
+    expect(await continueLog(growTo(size))).toBeNull();
+  }
+
+  expect(await continueLog(early)).toBeNull();
+  expect(rememberedNote()).toBe(log.checkpoint());
+});
+
+it.each([300, 301, 700])("finds a fork in a log of %i, and keeps the evidence", async (size) => {
+  const seen = growTo(300);
+  await continueLog(seen);
+  log.entries[17] = log.entries[18];
+
+  expect(await continueLog(growTo(size))).toBe("forked");
+  expect(rememberedNote()).toBe(seen.note);
+});
+
+it("finds a log that has lost its end, and tells a restore from it", async () => {
+  await continueLog(growTo(300));
+  log.entries.length = 290;
+
+  expect(await continueLog(checkpoint())).toBe("stale");
+  expect(await continueLog({ ...checkpoint(), origin: "localhost/log/00000002" })).toBe("restored");
+});
+
+it("refuses forged signatures", async () => {
+  const genuine = growTo(3);
+  const forged = parseCheckpoint(genuine.note.replace("\n3\n", "\n4\n"));
+
+  expect(await isCheckpointSigned(genuine, log.keys)).toBe(true);
+  expect(await isCheckpointSigned(forged, log.keys)).toBe(false);
+  expect(await isCheckpointSigned(genuine, createLog().keys)).toBe(false);
+  expect(await isReceiptSigned("{}", log.signReceipt("{}"), log.keys)).toBe(true);
+  expect(await isReceiptSigned("[]", log.signReceipt("{}"), log.keys)).toBe(false);
+});
+
+it("proves each ballot of a running vote, and no other", async () => {
+  const findings = new Findings();
+  const place = (number) => placeInLog({ receipt: { proposalId: "ours", ballotHash: hashOf(number) } }, findings);
+  for (let size = 1; size <= 9; size++) {
+    growTo(size, "ours");
+    for (let number = 0; number < size; number++) {
+      expect(await place(number)).toBe("logged");
+    }
+  }
+  expect(await place(9)).toBe("unlogged");
+  expect(findings.wrong.size).toBe(0);
+
+  const proofOfAnother = log.at(`/log/proof/ours/${hashOf(0)}`);
+  vi.stubGlobal("fetch", async () => new Response(proofOfAnother));
+  await place(9);
+  expect([...findings.wrong.keys()]).toEqual(["entries"]);
+});
+
+it("finds an entry of the vote between those of its archive, also if the tiles hide it", async () => {
+  growTo(260);
+  growTo(261, "ours");
+  growTo(272);
+  const gap = log.inclusion([0, 271]).at(-4);
+  const search = async (vote) => {
+    const findings = new Findings();
+    await searchGaps({ gaps: [{ from: 256, to: 264, root: gap.hash }] }, vote, 272, findings, () => {});
+    return [...findings.wrong.keys()];
+  };
+
+  expect(await search("a third")).toEqual([]);
+  expect(await search("ours")).toEqual(["left-out"]);
+  log.entries[260] = log.entries[259];
+  expect(await search("ours")).toEqual(["entries"]);
+});
