@@ -5,7 +5,7 @@ proposal-service:
     minReplicas: 2
     maxReplicas: 4
     cpuUtilization: 0
-    requestsPerSecond: 8
+    requestsPerSecond: 4
     behavior:
       scaleUp:
         stabilizationWindowSeconds: 0

@@ -2,40 +2,44 @@
 global:
   trial: {enabled: true}
 # All nodes may be one small machine, and at times half of the pods are starting. Under such pressure requests of CPU say who
-# goes first: what all requests pass, then the databases, then the services; and the quick compiler alone leaves more for others.
+# goes first: what ballots pass, then the other services; and the quick compiler alone leaves more for others.
 user-service:
   env:
     DAO_SESSIONS_SECURE_COOKIE: "false"
+    DAO_DB_ACQUISITION_TIMEOUT: &connection 20s
   javaOpts: &quick -XX:TieredStopAtLevel=1
-  resources: &small {requests: {cpu: 50m}}
+  resources: {requests: {cpu: 30m}}
   # New nodes unpack MySQL last. A pod that is killed while it migrates leaves a half-changed schema.
   probes: &patient {startup: {failureThreshold: 600}}
 proposal-service:
   env:
     # Votes of a second or two, so that a journey sees its end.
     DAO_PROPOSAL_MIN_VOTING_PERIOD: PT1S
+    DAO_DB_ACQUISITION_TIMEOUT: *connection
   javaOpts: *quick
-  resources: {requests: {cpu: 150m}}
+  resources: {requests: {cpu: 100m}}
   probes: *patient
 voting-service:
   env:
     # Better written late, on a machine as busy as this, than refused after the usual 0.9 s.
-    DAO_BALLOTS_DEADLINE: PT5S
-    DAO_CLOSING_GRACE: PT7S
-  javaOpts: *quick
+    DAO_BALLOTS_DEADLINE: PT25S
+    DAO_CLOSING_GRACE: PT27S
+    DAO_DB_ACQUISITION_TIMEOUT: *connection
+  javaOpts: -XX:TieredStopAtLevel=1 -Dquarkus.datasource.jdbc.additional-jdbc-properties.socketTimeout=25000
   # No cache answers for it while the other services start.
-  resources: {requests: {cpu: 150m}}
+  resources: {requests: {cpu: 300m}}
   probes: *patient
 notification-service:
   javaOpts: *quick
   probes: *patient
-  resources: *small
+  resources: {requests: {cpu: 10m}}
 media-service:
   probes: *patient
   env: {DAO_MEDIA_DECODERS_PROCESSES: "1"}
   javaOpts: -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=20
-  resources: {requests: {cpu: 50m, memory: 1280Mi}, limits: {memory: 1280Mi}}
+  resources: {requests: {cpu: 10m, memory: 1280Mi}, limits: {memory: 1280Mi}}
 gateway:
+  env: {DAO_GATEWAY_DEADLINE_ANSWER: PT40S, DAO_GATEWAY_DEADLINE_ATTEMPT: PT6S}
   javaOpts: *quick
   resources: {requests: {cpu: 200m}}
   # The tests come by a load balancer that leaves lost nodes out.

@@ -20,6 +20,7 @@ import java.util.stream.StreamSupport;
  *       restart the node whose name is their argument
  *   <li>{@code DAO_CLUSTER_PROMETHEUS}: address of Prometheus as namespace/service:port; by default
  *       {@code monitoring/prometheus:9090}
+ *   <li>{@code DAO_CLUSTER_LOAD}: the share of the usual load that the tests send, in percent
  * </ul>
  */
 final class Cluster {
@@ -73,6 +74,13 @@ final class Cluster {
                 .map(address -> address.path("address").asText())
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** A rate or a number of requests, scaled by {@code DAO_CLUSTER_LOAD}. */
+    static int load(int usual) {
+        return usual
+                * Integer.parseInt(System.getenv().getOrDefault("DAO_CLUSTER_LOAD", "100"))
+                / 100;
     }
 
     /** The command in an environment variable; empty if the variable is not set. */

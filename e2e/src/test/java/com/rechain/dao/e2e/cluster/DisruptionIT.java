@@ -14,8 +14,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** No request fails while an operator upgrades or rolls back the release, or drains a node. */
 @Isolated("has the platform to itself")
 class DisruptionIT {
-    private static final int RATE = 100;
-    private static final int MIN_REQUESTS = 20_000;
+    private static final int RATE = Cluster.load(100);
+    private static final int MIN_REQUESTS = Cluster.load(20_000);
 
     private final Release release = Release.get();
 

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** A node fails while members vote and read: only requests in flight may fail. */
 @Isolated("has the platform to itself")
 class NodeLossIT {
-    private static final int RATE = 120;
+    private static final int RATE = Cluster.load(120);
     private static final Duration AROUND_THE_LOSS = Duration.ofSeconds(40);
     private static final Duration AFTERWARDS = Duration.ofSeconds(60);
     // Only requests in flight at the lost gateway may fail; those to lost services are retried.
-    private static final int MAX_FAILED = 30;
+    private static final int MAX_FAILED = Cluster.load(30);
 
     @Test
     void onlyRequestsInFlightFailAndLaterOnesSucceed() {

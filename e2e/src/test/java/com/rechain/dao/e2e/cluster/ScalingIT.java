@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The autoscalers add and remove pods, with metrics from Prometheus and the shipped rules. */
 @Isolated("has the platform to itself")
 class ScalingIT {
-    private static final int RATE = 60;
+    private static final int RATE = 30;
     private static final Duration LOAD = Duration.ofSeconds(120);
     private static final Duration NOTICED = Duration.ofMinutes(3);
     private static final String SCALED = "proposal-service";

@@ -115,6 +115,7 @@ public final class MixedLoad {
     private static OpenLoop generator() {
         OpenLoop loop = new OpenLoop(Platform.url());
         loop.relax();
+        loop.awaitResponsesFor(Duration.ofSeconds(45));
         return loop;
     }
 

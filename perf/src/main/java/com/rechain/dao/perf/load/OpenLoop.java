@@ -27,7 +27,6 @@ public final class OpenLoop implements AutoCloseable {
     private static final Duration CONNECTING = Duration.ofSeconds(10);
     private static final long COARSE_NANOS = 2_000_000;
     private static final long FINE_NANOS = 30_000;
-    private static final Duration LATE_RESPONSES = Duration.ofSeconds(15);
 
     private final Selector selector;
     private final InetSocketAddress target;
@@ -39,6 +38,7 @@ public final class OpenLoop implements AutoCloseable {
     private final LoadRun nothing = new LoadRun(1, 0);
     private final Deque<Stream> streams = new ArrayDeque<>();
     private LoadRun current = nothing;
+    private Duration lateResponses = Duration.ofSeconds(15);
     private Duration watched = Duration.ZERO;
     private boolean precise = true;
     private boolean usedInTurn;
@@ -69,7 +69,7 @@ public final class OpenLoop implements AutoCloseable {
             run.sendWhatIsDue((number, at) -> send(new DueRequest(plan.apply(number), at), run));
             await(run.nanosUntilNext(), run);
         }
-        long deadline = System.nanoTime() + LATE_RESPONSES.toNanos();
+        long deadline = System.nanoTime() + lateResponses.toNanos();
         while (!run.allAnswered() && System.nanoTime() < deadline) {
             await(COARSE_NANOS * 10, run);
         }
@@ -89,6 +89,11 @@ public final class OpenLoop implements AutoCloseable {
     /** Keeps each stream open for {@code time} after its first event, also from run to run. */
     public void watchStreamsFor(Duration time) {
         watched = time;
+    }
+
+    /** Sets how long responses may take after the last request has left. */
+    public void awaitResponsesFor(Duration time) {
+        lateResponses = time;
     }
 
     /** Lets requests leave up to a millisecond late, which costs much less CPU at a low rate. */
