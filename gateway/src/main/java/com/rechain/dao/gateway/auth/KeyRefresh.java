@@ -10,7 +10,6 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
@@ -18,8 +17,8 @@ import org.jose4j.lang.JoseException;
 
 /**
  * Periodically fetches the keys that verify access tokens, and stores them in {@link
- * PublishedKeys}. Asks the instances of user-service in turn; if none responds, the last known keys
- * stay valid.
+ * PublishedKeys}. Asks the ready instances of user-service in turn; if none responds, the last
+ * known keys stay valid.
  */
 public final class KeyRefresh {
     private static final Logger LOG = Logger.getLogger(KeyRefresh.class);
@@ -82,11 +81,10 @@ public final class KeyRefresh {
     }
 
     private Future<Void> refresh() {
-        List<Instance> instances = upstreams.of(Service.USER).instances();
-        if (instances.isEmpty()) {
+        Instance asked = upstreams.of(Service.USER).inTurn(turn.getAndIncrement()).orElse(null);
+        if (asked == null) {
             return Future.succeededFuture();
         }
-        Instance asked = instances.get(Math.floorMod(turn.getAndIncrement(), instances.size()));
         RequestOptions options =
                 new RequestOptions()
                         .setMethod(HttpMethod.GET)

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the instances of user-service in turn which sessions have ended. Without an internal secret
- * it cannot ask, and reports none.
+ * Asks the ready instances of user-service in turn which sessions have ended. Without an internal
+ * secret it cannot ask, and reports none.
  */
 public final class UserServiceSessions implements EndedSessionsSource {
     private static final EndedSessionsUpdate NOTHING_KNOWN =
@@ -47,8 +47,7 @@ public final class UserServiceSessions implements EndedSessionsSource {
     }
 
     private URI next() {
-        List<Instance> instances = upstreams.of(Service.USER).instances();
-        Instance asked = instances.get(Math.floorMod(turn++, instances.size()));
+        Instance asked = upstreams.of(Service.USER).inTurn(turn++).orElseThrow();
         String host = asked.address().host();
         return URI.create(
                 "http://%s:%d"

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -37,6 +38,14 @@ public final class Upstream {
 
     public List<Instance> instances() {
         return instances;
+    }
+
+    /** The instance for the gateway's own n-th request: the ready ones in turn, or else all. */
+    public Optional<Instance> inTurn(int turn) {
+        List<Instance> ready = preferred(instances, i -> i.readiness() == Readiness.READY);
+        return ready.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ready.get(Math.floorMod(turn, ready.size())));
     }
 
     public RetryBudget retries() {
