@@ -47,6 +47,17 @@ components:
           anyOf:
           - $ref: "#/components/schemas/Instant"
           - type: "null"
+    ChangedValue:
+      type: object
+      required:
+      - before
+      - after
+      description: "Roles, or weights as decimal numbers such as 1250.5."
+      properties:
+        before:
+          type: string
+        after:
+          type: string
     DeliveryState:
       type: string
       enum:
@@ -103,6 +114,7 @@ components:
       - commentId
       - actorId
       - reason
+      - change
       - shownAt
       - readAt
       - voteOver
@@ -160,6 +172,12 @@ components:
           - string
           - "null"
           description: What the actor wrote about it.
+        change:
+          description: For MEMBERSHIP_CHANGED.
+          anyOf:
+          - $ref: "#/components/schemas/ChangedValue"
+            type: object
+          - type: "null"
         shownAt:
           $ref: "#/components/schemas/Instant"
           type: string
@@ -189,6 +207,7 @@ components:
       - MENTION
       - MODERATION
       - EXECUTION_FAILED
+      - MEMBERSHIP_CHANGED
     NotificationPage:
       type: object
       required:
@@ -359,6 +378,8 @@ components:
       - COMMENT_REPORTED
       - MUTED
       - UNMUTED
+      - WEIGHT
+      - ROLE
     Webhook:
       type: object
       required:

@@ -333,6 +333,93 @@ components:
           examples:
           - tea with the difference engine
           maxLength: 256
+    ChangeEntry:
+      type: object
+      required:
+      - id
+      - kind
+      - changedAt
+      - changedBy
+      - proposalId
+      - userId
+      - before
+      - after
+      - weightDecimals
+      - weightUnit
+      - rules
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        kind:
+          $ref: "#/components/schemas/ChangeKind"
+        changedAt:
+          $ref: "#/components/schemas/Instant"
+        changedBy:
+          description: "Who changed it, unless a proposal did"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        proposalId:
+          description: The proposal that changed it
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        userId:
+          description: Whose weight or role it is
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        before:
+          type:
+          - string
+          - "null"
+          examples:
+          - "1250"
+          description: "A weight, a role, a version of the settings, a visibility\
+            \ or a way to join. Null if the person joined by this change"
+        after:
+          type: string
+          examples:
+          - "5"
+        weightDecimals:
+          type: integer
+          format: int32
+          description: The decimals that weights had then
+        weightUnit:
+          type:
+          - string
+          - "null"
+        rules:
+          description: "For RULES: the settings of both versions"
+          anyOf:
+          - $ref: "#/components/schemas/ChangedRules"
+            type: object
+          - type: "null"
+    ChangeEntryPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangeEntry"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    ChangeKind:
+      type: string
+      enum:
+      - WEIGHT
+      - ROLE
+      - RULES
+      - VISIBILITY
+      - JOINING
     ChangePasswordRequest:
       type: object
       required:
@@ -351,6 +438,16 @@ components:
           examples:
           - notes upon the memoir by Menabrea
           maxLength: 128
+    ChangedRules:
+      type: object
+      required:
+      - before
+      - after
+      properties:
+        before:
+          $ref: "#/components/schemas/SpaceSettings"
+        after:
+          $ref: "#/components/schemas/SpaceSettings"
     CodeSignInRequest:
       type: object
       required:
@@ -9487,6 +9584,79 @@ paths:
                 $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
+  /api/v1/spaces/{idOrSlug}/changes:
+    get:
+      summary: "Who changed which weight, role or rule of a space, newest first"
+      operationId: listChanges
+      tags:
+      - spaces
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: cursor
+        in: query
+        schema:
+          type: string
+      - schema:
+          $ref: "#/components/schemas/ChangeKind"
+        name: kind
+        in: query
+      - name: limit
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - description: Only the weights and roles of this person
+        name: userId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ChangeEntryPage"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no space that I may see"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /api/v1/spaces/{idOrSlug}/delegates:
     get:
       summary: The delegates who receive the most weight

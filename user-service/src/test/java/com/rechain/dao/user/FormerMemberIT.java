@@ -79,6 +79,7 @@ class FormerMemberIT {
                         "GET " + SPACE + "/settings",
                         "GET " + SPACE + "/power/{userId}",
                         "GET " + SPACE + "/electorate",
+                        "GET " + SPACE + "/changes",
                         "GET " + SPACE + "/delegates",
                         "GET " + SPACE + "/delegations",
                         "POST " + SPACE + "/join")

@@ -169,6 +169,7 @@ public class Announcements {
                         Columns.idOrNull(row, "actor_id"),
                         variant == null ? null : Variant.valueOf(variant),
                         null,
+                        null,
                         null);
         return new Announcement(
                 Columns.id(row, "id"),

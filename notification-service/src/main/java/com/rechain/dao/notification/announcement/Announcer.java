@@ -99,7 +99,14 @@ public class Announcer {
             case MENTION ->
                     new RecipientPage(
                             mentioned.in(proposal.spaceId(), announcement.handles()), null);
-            case INVITED, JOINED, JOIN_REQUESTED, DELEGATION, REPLY, MODERATION, EXECUTION_FAILED ->
+            case INVITED,
+                    JOINED,
+                    JOIN_REQUESTED,
+                    DELEGATION,
+                    REPLY,
+                    MODERATION,
+                    EXECUTION_FAILED,
+                    MEMBERSHIP_CHANGED ->
                     throw new IllegalStateException(
                             announcement.news().kind() + " is told at once, not announced");
         };

@@ -21,7 +21,8 @@ public record NotificationEvent(
         @Nullable UUID actorId,
         @Nullable Variant variant,
         @Nullable String reason,
-        @Nullable UUID linkId) {
+        @Nullable UUID linkId,
+        @Nullable ChangedValue change) {
     private static final int LONGEST_REASON = 500;
 
     public NotificationEvent {
@@ -30,51 +31,129 @@ public record NotificationEvent(
 
     /** News about a space. */
     public static NotificationEvent ofSpace(NotificationKind kind, UUID subjectId, UUID spaceId) {
-        return new NotificationEvent(kind, subjectId, spaceId, null, null, null, null, null, null);
+        return new NotificationEvent(
+                kind, subjectId, spaceId, null, null, null, null, null, null, null);
     }
 
     /** News about a proposal. */
     public static NotificationEvent ofProposal(
             NotificationKind kind, UUID subjectId, UUID spaceId, UUID proposalId) {
         return new NotificationEvent(
-                kind, subjectId, spaceId, proposalId, null, null, null, null, null);
+                kind, subjectId, spaceId, proposalId, null, null, null, null, null, null);
     }
 
     /** The same as another kind of news. */
     public NotificationEvent as(NotificationKind other) {
         return new NotificationEvent(
-                other, subjectId, spaceId, proposalId, commentId, actorId, variant, reason, linkId);
+                other,
+                subjectId,
+                spaceId,
+                proposalId,
+                commentId,
+                actorId,
+                variant,
+                reason,
+                linkId,
+                change);
     }
 
     /** The same under another subject. */
     public NotificationEvent about(UUID subject) {
         return new NotificationEvent(
-                kind, subject, spaceId, proposalId, commentId, actorId, variant, reason, linkId);
+                kind,
+                subject,
+                spaceId,
+                proposalId,
+                commentId,
+                actorId,
+                variant,
+                reason,
+                linkId,
+                change);
     }
 
     public NotificationEvent by(@Nullable UUID actor) {
         return new NotificationEvent(
-                kind, subjectId, spaceId, proposalId, commentId, actor, variant, reason, linkId);
+                kind,
+                subjectId,
+                spaceId,
+                proposalId,
+                commentId,
+                actor,
+                variant,
+                reason,
+                linkId,
+                change);
     }
 
     public NotificationEvent of(@Nullable Variant exactly) {
         return new NotificationEvent(
-                kind, subjectId, spaceId, proposalId, commentId, actorId, exactly, reason, linkId);
+                kind,
+                subjectId,
+                spaceId,
+                proposalId,
+                commentId,
+                actorId,
+                exactly,
+                reason,
+                linkId,
+                change);
     }
 
     public NotificationEvent onComment(UUID comment) {
         return new NotificationEvent(
-                kind, subjectId, spaceId, proposalId, comment, actorId, variant, reason, linkId);
+                kind,
+                subjectId,
+                spaceId,
+                proposalId,
+                comment,
+                actorId,
+                variant,
+                reason,
+                linkId,
+                change);
     }
 
     public NotificationEvent because(@Nullable String why) {
         return new NotificationEvent(
-                kind, subjectId, spaceId, proposalId, commentId, actorId, variant, why, linkId);
+                kind,
+                subjectId,
+                spaceId,
+                proposalId,
+                commentId,
+                actorId,
+                variant,
+                why,
+                linkId,
+                change);
     }
 
     public NotificationEvent answeredBy(@Nullable UUID link) {
         return new NotificationEvent(
-                kind, subjectId, spaceId, proposalId, commentId, actorId, variant, reason, link);
+                kind,
+                subjectId,
+                spaceId,
+                proposalId,
+                commentId,
+                actorId,
+                variant,
+                reason,
+                link,
+                change);
+    }
+
+    public NotificationEvent from(String before, String after) {
+        return new NotificationEvent(
+                kind,
+                subjectId,
+                spaceId,
+                proposalId,
+                commentId,
+                actorId,
+                variant,
+                reason,
+                linkId,
+                new ChangedValue(before, after));
     }
 
     private static String shortened(String text) {

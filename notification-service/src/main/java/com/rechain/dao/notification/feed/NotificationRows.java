@@ -19,7 +19,7 @@ final class NotificationRows {
     private static final String COLUMNS =
             """
             SELECT id, account_id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant, reason,
-                link_id, created_at, shown_at, read_at, mail_id,
+                link_id, value_before, value_after, created_at, shown_at, read_at, mail_id,
                 (SELECT known.name FROM known_space_name known WHERE known.account_id = notification.account_id
                     AND known.space_id = notification.space_id) AS known_space_name
             FROM notification\
@@ -28,10 +28,10 @@ final class NotificationRows {
     private static final String ADD =
             """
             INSERT IGNORE INTO notification (account_id, id, kind, subject_id, space_id, proposal_id, comment_id, actor_id,
-                variant, reason, link_id, created_at, shown_at, mail_at)
+                variant, reason, link_id, value_before, value_after, created_at, shown_at, mail_at)
             VALUES \
             """;
-    private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final String UNREAD =
             """
             SELECT COUNT(*) FROM (SELECT 1 FROM notification
@@ -75,12 +75,16 @@ final class NotificationRows {
     static int add(Connection connection, NotificationEvent news, List<NewRow> rows, Instant now)
             throws SQLException {
         Sql insert = Sql.of(ADD);
+        ChangedValue change = news.change();
         String separator = "";
         for (NewRow row : rows) {
             insert.add(separator).add(VALUES);
             insert.with(row.accountId(), row.id(), news.kind(), news.subjectId())
                     .with(news.spaceId(), news.proposalId(), news.commentId(), news.actorId())
                     .with(news.variant(), news.reason(), news.linkId())
+                    .with(
+                            change == null ? null : change.before(),
+                            change == null ? null : change.after())
                     .with(now, row.shownAt(), row.mailAt());
             separator = ", ";
         }
@@ -185,7 +189,8 @@ final class NotificationRows {
                         Columns.idOrNull(row, "actor_id"),
                         variant == null ? null : Variant.valueOf(variant),
                         row.getString("reason"),
-                        Columns.idOrNull(row, "link_id"));
+                        Columns.idOrNull(row, "link_id"),
+                        ChangedValue.read(row));
         return new Notification(
                 Columns.id(row, "id"),
                 Columns.id(row, "account_id"),

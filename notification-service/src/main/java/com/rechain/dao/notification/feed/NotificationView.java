@@ -30,6 +30,7 @@ public record NotificationView(
                 @Nullable UUID actorId,
         @Schema(nullable = true, description = "What the actor wrote about it.")
                 @Nullable String reason,
+        @Schema(description = "For MEMBERSHIP_CHANGED.") @Nullable ChangedValue change,
         @Schema(description = "Since when the app shows it.") Instant shownAt,
         @Schema(nullable = true) @Nullable Instant readAt,
         @Schema(
@@ -54,6 +55,7 @@ public record NotificationView(
                 news.commentId(),
                 news.actorId(),
                 news.reason(),
+                news.change(),
                 Objects.requireNonNull(notification.shownAt(), "It is not shown"),
                 notification.readAt(),
                 proposal != null && proposal.phase() == VotePhase.OVER);

@@ -26,5 +26,8 @@ public enum Variant {
     COMMENT_TAKEN_DOWN,
     COMMENT_REPORTED,
     MUTED,
-    UNMUTED
+    UNMUTED,
+    // MEMBERSHIP_CHANGED
+    WEIGHT,
+    ROLE
 }

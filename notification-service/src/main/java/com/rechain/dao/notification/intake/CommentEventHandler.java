@@ -148,6 +148,7 @@ public class CommentEventHandler implements EventHandler {
                             facts.moderatorId(),
                             variant.get(),
                             facts.reason(),
+                            null,
                             null),
                     List.of(concerned));
         }

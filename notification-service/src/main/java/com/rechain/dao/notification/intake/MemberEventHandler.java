@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the members of spaces, and creates notifications of invitations, requests to join,
- * decisions and removals.
+ * decisions, changes and removals.
  */
 @ApplicationScoped
 public class MemberEventHandler implements EventHandler {
@@ -70,6 +70,8 @@ public class MemberEventHandler implements EventHandler {
             @Nullable UUID userId,
             @Nullable String role,
             @Nullable String state,
+            @Nullable String weight,
+            @Nullable MemberBefore before,
             @Nullable UUID invitedBy,
             @Nullable UUID linkId,
             @Nullable UUID admittedBy,
@@ -157,6 +159,14 @@ public class MemberEventHandler implements EventHandler {
             names.forget(spaceId, userId);
             notifications.tell(
                     joined(spaceId, required(facts.effectiveAt(), "effectiveAt")), List.of(userId));
+        } else if (facts.before() != null) {
+            facts.before()
+                    .news(
+                            event.id(),
+                            spaceId,
+                            required(facts.role(), "role"),
+                            required(facts.weight(), "weight"))
+                    .forEach(news -> notifications.tell(news, List.of(userId)));
         }
     }
 

@@ -1,5 +1,6 @@
 package com.rechain.dao.notification.personaldata;
 
+import com.rechain.dao.notification.feed.ChangedValue;
 import com.rechain.dao.platform.personaldata.PageQuery;
 import com.rechain.dao.platform.personaldata.PersonalData;
 import com.rechain.dao.platform.personaldata.PersonalDataDocument;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 class ReceivedNotifications implements PersonalData {
     private static final String READ =
             """
-            SELECT id, kind, variant, reason, space_id, proposal_id, comment_id, actor_id, created_at, shown_at, read_at
+            SELECT id, kind, variant, reason, value_before, value_after, space_id, proposal_id, comment_id, actor_id,
+                created_at, shown_at, read_at
             FROM notification WHERE account_id = ? AND id > ? ORDER BY id LIMIT 1000\
             """;
 
@@ -27,6 +29,7 @@ class ReceivedNotifications implements PersonalData {
             String kind,
             @Nullable String variant,
             @Nullable String reason,
+            @Nullable ChangedValue change,
             @Nullable UUID spaceId,
             @Nullable UUID proposalId,
             @Nullable UUID commentId,
@@ -51,6 +54,7 @@ class ReceivedNotifications implements PersonalData {
                 row.getString("kind"),
                 row.getString("variant"),
                 row.getString("reason"),
+                ChangedValue.read(row),
                 Columns.idOrNull(row, "space_id"),
                 Columns.idOrNull(row, "proposal_id"),
                 Columns.idOrNull(row, "comment_id"),

@@ -1,5 +1,7 @@
 package com.rechain.dao.notification.phrase;
 
+import java.math.BigDecimal;
+import java.text.NumberFormat;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +35,14 @@ public enum Language {
 
     public Locale locale() {
         return locale;
+    }
+
+    /** A number with the same digits as dates have. */
+    public String number(BigDecimal value, int maxDecimals) {
+        NumberFormat format =
+                NumberFormat.getInstance(Locale.forLanguageTag(code() + "-u-nu-latn"));
+        format.setMaximumFractionDigits(maxDecimals);
+        return format.format(value);
     }
 
     /** The value of the {@code dir} attribute. */

@@ -23,7 +23,9 @@ public enum NotificationKind {
     /** A moderator has acted on something of mine. */
     MODERATION(Timing.AT_ONCE),
     /** An action of a proposal has failed, in a space that I manage or for a proposal of mine. */
-    EXECUTION_FAILED(Timing.AT_ONCE);
+    EXECUTION_FAILED(Timing.AT_ONCE),
+    /** Someone else or a proposal has changed my weight or my role. */
+    MEMBERSHIP_CHANGED(Timing.AT_ONCE);
 
     private final Timing mail;
 

@@ -60,6 +60,18 @@ class PersonalNewsIT {
     }
 
     @Test
+    void aMemberIsToldWhatAnotherHasChanged() {
+        events.changed(space.id(), ada, ada, "ADMIN", "1");
+        events.changed(space.id(), ada, owner, "MEMBER", "125050");
+        events.changed(space.id(), ada, owner, "MEMBER", "500");
+
+        assertThat(new Inbox(ada).awaitOne("MEMBERSHIP_CHANGED"))
+                .containsEntry("variant", "WEIGHT")
+                .containsEntry("actorId", owner.toString())
+                .containsEntry("change", Map.of("before", "1250.5", "after", "5"));
+    }
+
+    @Test
     void whoIsRefusedIsToldEachTime() {
         events.refused(space.id(), ada, owner);
         events.refused(space.id(), ada, owner);

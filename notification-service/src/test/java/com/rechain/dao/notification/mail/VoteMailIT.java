@@ -101,6 +101,18 @@ class VoteMailIT {
         assertThat(sent.await(adas, "Rejected").getText()).doesNotContain("/vote#");
     }
 
+    @ParameterizedTest
+    @CsvSource({"en, '1,250.5', Guardian", "de, '1.250,5', Wächter", "ar, '1,250.5', حارس"})
+    void aChangeOfWeightOrRoleIsMailedWithALinkToTheLog(String locale, String before, String role) {
+        String address = platform.reach(ada, locale, "Ada");
+
+        events.changed(space.id(), ada, author, "MEMBER", "7700");
+        assertThat(sent.await(address, "77").getText()).contains(before, "/log?show=mine\n");
+
+        events.changed(space.id(), ada, author, "GUARDIAN", "125050");
+        assertThat(sent.await(address, role).getText()).contains("/log?show=mine\n");
+    }
+
     @Test
     void theMailWaitsWhileItsLinkCannotBeMade() {
         String address = platform.reach(ada, "en", "Ada");

@@ -45,6 +45,19 @@ public final class Events {
         return membership(spaceId, userId, "MEMBER", "ACTIVE", true);
     }
 
+    /** A member with a weight of 1,250.5 has got a role and a weight, with two decimals. */
+    public UUID changed(UUID spaceId, UUID userId, UUID changedBy, String role, String weight) {
+        return send(
+                USERS,
+                "membership.changed.v1",
+                spaceId,
+                """
+                {"spaceId":"%s","userId":"%s","role":"%s","state":"ACTIVE","weight":"%s","effectiveAt":"%s","joined":false,
+                "before":{"role":"MEMBER","weight":"125050","weightDecimals":2,"changedBy":"%s"}}\
+                """
+                        .formatted(spaceId, userId, role, weight, now(), changedBy));
+    }
+
     public UUID excluded(UUID spaceId, UUID userId) {
         return send(
                 USERS,

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.platform.file.FileReferences;
 import com.rechain.dao.platform.fileuse.FileUseRequest;
 import com.rechain.dao.platform.fileuse.FileUseView;
+import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,6 +42,11 @@ public class ReferencedFiles {
                 LEFT JOIN comment c ON c.id = o.subject_id
                 WHERE o.file_hash = r.file_hash AND o.subject_id <> r.subject_id
                   AND p.space_id = ? AND p.status <> 'DRAFT' AND c.hidden_at IS NULL AND c.deleted_at IS NULL)\
+            """;
+    private static final String PUBLISHED =
+            """
+            SELECT p.id FROM file_reference r JOIN proposal p ON p.id = r.proposal_id
+            WHERE r.file_hash = ? AND r.subject_id = r.proposal_id AND p.space_id = ? AND p.status <> 'DRAFT'\
             """;
 
     private final Primary primary;
@@ -92,6 +98,14 @@ public class ReferencedFiles {
                 Sql.of(ONLY_OF)
                         .with(proposalId, commentId, spaceId)
                         .list(connection, row -> row.getString(1)));
+    }
+
+    /** The published proposals of a space whose texts refer to a file. */
+    public List<UUID> proposalsWith(UUID spaceId, FileKey file) {
+        return primary.call(connection ->
+                Sql.of(PUBLISHED)
+                        .with(file.hash(), spaceId)
+                        .list(connection, row -> Columns.id(row, 1)));
     }
 
     /** Those of the requested files that are in use. */

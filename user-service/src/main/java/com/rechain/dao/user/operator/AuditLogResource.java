@@ -6,6 +6,7 @@ import com.rechain.dao.user.shared.audit.AuditEntry;
 import com.rechain.dao.user.shared.audit.AuditFilter;
 import com.rechain.dao.user.shared.audit.AuditKind;
 import com.rechain.dao.user.shared.audit.AuditLog;
+import com.rechain.dao.user.shared.web.EnumParameters;
 import com.rechain.dao.user.shared.web.Instants;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;

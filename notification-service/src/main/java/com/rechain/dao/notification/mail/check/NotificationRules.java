@@ -29,7 +29,7 @@ final class NotificationRules {
     boolean isTrue() {
         return switch (news.kind()) {
             case INVITED -> isInvited();
-            case JOINED, RESULT -> reader().isMember();
+            case JOINED, RESULT, MEMBERSHIP_CHANGED -> reader().isMember();
             case JOIN_REQUESTED ->
                     reader().isAdmin()
                             && facts.standing(PresentFacts.actor(notification)).requesting();
@@ -85,7 +85,15 @@ final class NotificationRules {
                     reader.seesSpace() && facts.comment(news, CommentState::isReadable);
             // These cannot be undone.
             case COMMENT_TAKEN_DOWN, CANCELED, VETOED -> reader.seesSpace();
-            case SUCCEEDED, DEFEATED, NO_QUORUM, TIED, SURVEY_DONE, GIVEN, TAKEN_BACK ->
+            case SUCCEEDED,
+                    DEFEATED,
+                    NO_QUORUM,
+                    TIED,
+                    SURVEY_DONE,
+                    GIVEN,
+                    TAKEN_BACK,
+                    WEIGHT,
+                    ROLE ->
                     throw new IllegalStateException(news.variant() + " is no act of moderators");
         };
     }

@@ -110,6 +110,9 @@ class MailButtons {
         if (news.kind() == NotificationKind.JOIN_REQUESTED) {
             return to(path + "/settings/requests", language, "button.requests");
         }
+        if (news.kind() == NotificationKind.MEMBERSHIP_CHANGED) {
+            return to(path + "/log?show=mine", language, "button.log");
+        }
         return news.kind() == NotificationKind.DELEGATION
                 ? to(path + "/vote", language, "button.delegations")
                 : to(path, language, "button.space");

@@ -1,6 +1,7 @@
 package com.rechain.dao.notification.mail.render;
 
 import com.rechain.dao.notification.directory.KnownProposal;
+import com.rechain.dao.notification.feed.ChangedValue;
 import com.rechain.dao.notification.feed.Notification;
 import com.rechain.dao.notification.feed.NotificationEvent;
 import com.rechain.dao.notification.feed.Variant;
@@ -11,7 +12,9 @@ import com.rechain.dao.notification.phrase.Language;
 import com.rechain.dao.notification.phrase.Phrases;
 import com.rechain.dao.notification.preference.NotificationKind;
 import com.rechain.dao.platform.userservice.Contact;
+import com.rechain.dao.platform.weight.WeightScale;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +97,11 @@ class MailItems {
         String name = actor == null ? null : actor.displayName();
         values.put("space", space == null ? phrases.text(language, "space") : space);
         values.put("actor", name == null ? phrases.text(language, "someone") : name);
+        ChangedValue change = news.change();
+        if (change != null) {
+            values.put("before", changedValue(news, change.before(), language));
+            values.put("after", changedValue(news, change.after(), language));
+        }
         KnownProposal proposal = facts.proposal(news.proposalId());
         if (proposal != null) {
             values.put("proposal", proposal.title());
@@ -103,5 +111,11 @@ class MailItems {
                             proposal.endsAt(), language, facts.timeZone(reader, news.spaceId())));
         }
         return values;
+    }
+
+    private String changedValue(NotificationEvent news, String value, Language language) {
+        return news.variant() == Variant.ROLE
+                ? phrases.text(language, "role." + value)
+                : language.number(new BigDecimal(value), WeightScale.MAX_DECIMALS);
     }
 }

@@ -9,12 +9,10 @@ import com.rechain.dao.platform.weight.WeightScale;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.text.ListFormat;
-import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -205,11 +203,7 @@ public final class ResultText {
     }
 
     private String number(String value, WeightScale scale) {
-        // With the same digits as dates have.
-        NumberFormat format =
-                NumberFormat.getInstance(Locale.forLanguageTag(language.code() + "-u-nu-latn"));
-        format.setMaximumFractionDigits(Math.max(2, scale.decimals()));
-        return format.format(scale.amount(new BigDecimal(value)));
+        return language.number(scale.amount(new BigDecimal(value)), Math.max(2, scale.decimals()));
     }
 
     private String text(String key, Map<String, String> more) {

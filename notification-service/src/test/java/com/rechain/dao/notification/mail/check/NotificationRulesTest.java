@@ -59,6 +59,7 @@ class NotificationRulesTest {
                     MODERATION       | COMMENT_SHOWN      | public             | public hidden
                     MODERATION       | COMMENT_TAKEN_DOWN | public             | none
                     MODERATION       | CANCELED           | public             | none
+                    MEMBERSHIP_CHANGED | WEIGHT           | MEMBER             | public
                     EXECUTION_FAILED |                    | ADMIN              | MEMBER
                     EXECUTION_FAILED |                    | public author      | author
                     """)

@@ -100,16 +100,20 @@ public class ModerationLog {
                 subject.fileKeys());
     }
 
-    /** Adds that a file of the space was removed. */
+    /** Adds that a file of the space was removed, with a published proposal that had it. */
     public void addRemovedFile(
-            UUID spaceId, UUID moderatorId, FileKey file, @Nullable String reason) {
+            UUID spaceId,
+            @Nullable UUID proposalId,
+            UUID moderatorId,
+            FileKey file,
+            @Nullable String reason) {
         add(
                 new ModerationEntry(
                         Ids.next(),
                         spaceId,
                         ModerationAction.FILE_REMOVED,
                         moderatorId,
-                        null,
+                        proposalId,
                         null,
                         null,
                         reason,

@@ -6,22 +6,29 @@ import com.rechain.dao.platform.event.EventPayloads;
 import com.rechain.dao.platform.event.PoisonEventException;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.proposal.comment.discussion.ModerationLog;
+import com.rechain.dao.proposal.file.ReferencedFiles;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Notes in the log of a space that a moderator has removed one of its files. */
+/**
+ * Notes in the log of a space that a moderator has removed one of its files: once for each
+ * published proposal that had it.
+ */
 @ApplicationScoped
 public class RemovedFileHandler implements EventHandler {
     private static final String REMOVED = "file.removed.v1";
 
     private final ModerationLog log;
+    private final ReferencedFiles files;
     private final EventPayloads payloads;
 
-    RemovedFileHandler(ModerationLog log, EventPayloads payloads) {
+    RemovedFileHandler(ModerationLog log, ReferencedFiles files, EventPayloads payloads) {
         this.log = log;
+        this.files = files;
         this.payloads = payloads;
     }
 
@@ -52,6 +59,11 @@ public class RemovedFileHandler implements EventHandler {
         if (moderatorId == null) {
             throw new PoisonEventException("it lacks moderatorId");
         }
-        log.addRemovedFile(spaceId, moderatorId, file, removed.reason());
+        List<UUID> proposals = files.proposalsWith(spaceId, file);
+        if (proposals.isEmpty()) {
+            log.addRemovedFile(spaceId, null, moderatorId, file, removed.reason());
+        }
+        proposals.forEach(proposal ->
+                log.addRemovedFile(spaceId, proposal, moderatorId, file, removed.reason()));
     }
 }

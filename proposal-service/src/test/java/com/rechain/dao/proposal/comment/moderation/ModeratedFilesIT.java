@@ -128,6 +128,23 @@ class ModeratedFilesIT {
         assertThat(filesOf("FILE_REMOVED", 1)).containsExactly(List.of());
     }
 
+    @Test
+    void aRemovedFileIsLoggedWithThePublishedProposalThatHadIt() {
+        UUID author = space.aMember(5);
+        UUID published = proposes(author, neighbour);
+        publish(author, published);
+        proposes(author, neighbour);
+
+        new FakeServiceEvents(backing).fileRemoved(neighbour, space.id(), moderator, "Outdated.");
+
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() ->
+                        given().header("Freshness-Token", now())
+                                .get(PROPOSALS + "/moderation-log?spaceId={space}", space.id())
+                                .then()
+                                .body("items.proposalId", contains(published.toString())));
+    }
+
     private UUID proposes(UUID author, FileKey picture) {
         Map<String, Object> draft = draft(space.id());
         draft.put("body", BODY + shown(picture));

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The present and former memberships of a person, each with all weights that it had. */
+/** The present and former memberships of a person, each with all weights and roles that it had. */
 @ApplicationScoped
 class MembershipData implements PersonalData {
     // Former members do not learn the present name of a private space.
@@ -37,6 +37,11 @@ class MembershipData implements PersonalData {
                 ORDER BY s.effective_at DESC LIMIT 1), 0) AS decimals
             FROM weight_checkpoint c
             WHERE space_id = ? AND account_id = ? AND effective_at > ? ORDER BY effective_at LIMIT 500\
+            """;
+    private static final String ROLES =
+            """
+            SELECT changed_at, value_after FROM change_entry
+            WHERE account_id = ? AND space_id = ? AND kind = 'ROLE' AND changed_at > ? ORDER BY changed_at LIMIT 500\
             """;
     private static final Instant BEGINNING = Instant.parse("2000-01-01T00:00:00Z");
 
@@ -61,6 +66,9 @@ class MembershipData implements PersonalData {
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int weightDecimals,
             String source) {}
 
+    /** A role that the person was given, and when. */
+    record OwnRole(Instant since, String role) {}
+
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
         document.list(
@@ -69,6 +77,7 @@ class MembershipData implements PersonalData {
                 (membership, entry) -> {
                     entry.fields(membership);
                     entry.list("weights", weights(membership.spaceId(), personId));
+                    entry.list("roles", roles(membership.spaceId(), personId));
                 });
     }
 
@@ -89,6 +98,18 @@ class MembershipData implements PersonalData {
                                                 WeightLedger.weight(row),
                                                 row.getInt("decimals"),
                                                 row.getString("source")));
+    }
+
+    private static PageQuery<OwnRole> roles(UUID spaceId, UUID personId) {
+        return (connection, last) ->
+                Sql.of(ROLES)
+                        .with(personId, spaceId, last == null ? BEGINNING : last.since())
+                        .list(
+                                connection,
+                                row ->
+                                        new OwnRole(
+                                                Columns.instant(row, "changed_at"),
+                                                row.getString("value_after")));
     }
 
     private static OwnMembership membership(ResultSet row) throws SQLException {

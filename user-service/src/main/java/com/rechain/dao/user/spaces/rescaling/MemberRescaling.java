@@ -119,6 +119,7 @@ class MemberRescaling {
                         MembershipState.ACTIVE,
                         next.weight(),
                         next.effectiveAt(),
-                        false));
+                        false,
+                        null));
     }
 }

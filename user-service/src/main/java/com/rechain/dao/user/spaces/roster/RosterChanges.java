@@ -1,20 +1,17 @@
 package com.rechain.dao.user.spaces.roster;
 
 import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.user.identity.link.MailLinks;
-import com.rechain.dao.user.shared.audit.AuditKind;
-import com.rechain.dao.user.shared.audit.AuditLog;
-import com.rechain.dao.user.shared.audit.AuditLog.Subject;
+import com.rechain.dao.user.spaces.changelog.ChangeLog;
 import com.rechain.dao.user.spaces.weight.Checkpoint;
 import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
+import com.rechain.dao.user.spaces.weight.WeightScaleRows;
 import com.rechain.dao.user.spaces.weight.WeightSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +26,7 @@ public class RosterChanges {
     private final Primary primary;
     private final Outbox outbox;
     private final MailLinks links;
-    private final AuditLog log;
+    private final RosterLog log;
     private final RosterListener listener;
 
     RosterChanges(
@@ -38,7 +35,7 @@ public class RosterChanges {
             Primary primary,
             Outbox outbox,
             MailLinks links,
-            AuditLog log,
+            RosterLog log,
             RosterListener listener) {
         this.memberships = memberships;
         this.ledger = ledger;
@@ -50,7 +47,13 @@ public class RosterChanges {
     }
 
     /** Who changes a member, from when on, and why. */
-    public record Reason(UUID by, Instant effectiveAt, WeightSource source) {}
+    public record Reason(UUID by, Instant effectiveAt, WeightSource source) {
+        ChangeLog.Author author() {
+            return source == WeightSource.DECIDED
+                    ? ChangeLog.Author.proposal(by, effectiveAt)
+                    : ChangeLog.Author.person(by, effectiveAt);
+        }
+    }
 
     /** The weight of an account at {@code at}. */
     public Weight weight(UUID spaceId, UUID accountId, Instant at) {
@@ -67,30 +70,41 @@ public class RosterChanges {
     public void add(@Nullable Membership former, Membership member, Weight weight, Reason reason) {
         store(former, member, reason.effectiveAt());
         if (reason.source() != WeightSource.FOUNDED) {
-            audit(SpaceRole.MEMBER, member, reason);
+            log.added(member, weight, reason);
         }
         // A weight of 0 after a return is recorded too: it decides the weight after the next one.
         if (former != null || differs(member, weight, reason)) {
             append(member, weight, reason);
         }
-        announce(member, weight, reason, reason.source() != WeightSource.FOUNDED);
+        announce(member, weight, reason, reason.source() != WeightSource.FOUNDED, null);
     }
 
     /** Changes a member's row, and the weight if it is another one. */
     public void change(Membership membership, Weight weight, Reason reason) {
         Membership before =
                 memberships.find(membership.spaceId(), membership.accountId()).orElseThrow();
-        if (membership.isActive()) {
-            audit(before.role(), membership, reason);
-        } else {
+        Weight weightBefore = weight(before.spaceId(), before.accountId(), reason.effectiveAt());
+        log.changed(before.role(), weightBefore, membership, weight, reason);
+        if (!membership.isActive()) {
             links.endBallotLinks(membership.spaceId(), membership.accountId());
         }
         store(before, membership, reason.effectiveAt());
         // Leaving is recorded even if the weight was 0, because it ends delegations.
-        if (reason.source() == WeightSource.LEFT || differs(membership, weight, reason)) {
+        if (reason.source() == WeightSource.LEFT || !weight.equals(weightBefore)) {
             append(membership, weight, reason);
         }
-        announce(membership, weight, reason, false);
+        announce(
+                membership,
+                weight,
+                reason,
+                false,
+                membership.isActive() ? before(before, weightBefore, reason) : null);
+    }
+
+    private MembershipChanged.Before before(Membership member, Weight weight, Reason reason) {
+        int decimals = primary.call(c -> WeightScaleRows.current(c, member.spaceId())).decimals();
+        return new MembershipChanged.Before(
+                member.role(), weight, decimals, reason.author().userId());
     }
 
     /** Writes the row of a member, and ends what the old or the new row does not allow. */
@@ -105,18 +119,6 @@ public class RosterChanges {
             memberships.update(after, now);
         }
         listener.review(after.spaceId(), after.accountId());
-    }
-
-    /** Records that a member has got another role than {@code before}. */
-    private void audit(SpaceRole before, Membership member, Reason reason) {
-        if (member.role() != before) {
-            log.add(
-                    AuditKind.ROLE_CHANGED,
-                    reason.by(),
-                    new Subject(member.accountId(), member.spaceId()),
-                    null,
-                    Map.of("before", before.name(), "after", member.role().name()));
-        }
     }
 
     private boolean differs(Membership member, Weight weight, Reason reason) {
@@ -134,7 +136,12 @@ public class RosterChanges {
         ledger.append(member.spaceId(), reason.effectiveAt(), List.of(checkpoint));
     }
 
-    private void announce(Membership member, Weight weight, Reason reason, boolean joined) {
+    private void announce(
+            Membership member,
+            Weight weight,
+            Reason reason,
+            boolean joined,
+            MembershipChanged.@Nullable Before before) {
         outbox.append(
                 MembershipChanged.TYPE,
                 member.spaceId(),
@@ -145,6 +152,7 @@ public class RosterChanges {
                         member.state().announced(),
                         weight,
                         reason.effectiveAt(),
-                        joined));
+                        joined,
+                        before));
     }
 }

@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.response.EntityTag;
 import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.user.spaces.changelog.Change;
+import com.rechain.dao.user.spaces.changelog.ChangeKind;
+import com.rechain.dao.user.spaces.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.changelog.ChangeLog.Author;
 import com.rechain.dao.user.spaces.membership.MembershipService;
 import com.rechain.dao.user.spaces.settings.content.CanonicalSettings;
 import com.rechain.dao.user.spaces.settings.content.Settings;
@@ -19,6 +23,7 @@ import jakarta.transaction.Transactional;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.Validator;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,6 +43,7 @@ public class SettingsService {
     private final SettingsVersions versions;
     private final Validator validator;
     private final SettingsCheck check;
+    private final ChangeLog log;
 
     SettingsService(
             SpaceService spaces,
@@ -46,7 +52,8 @@ public class SettingsService {
             Primary primary,
             SettingsVersions versions,
             Validator validator,
-            SettingsCheck check) {
+            SettingsCheck check,
+            ChangeLog log) {
         this.spaces = spaces;
         this.memberships = memberships;
         this.ledger = ledger;
@@ -54,6 +61,7 @@ public class SettingsService {
         this.versions = versions;
         this.validator = validator;
         this.check = check;
+        this.log = log;
     }
 
     /** The current settings; empty if there is no such space. */
@@ -81,10 +89,7 @@ public class SettingsService {
         if (!new EntityTag(present.version()).isNamedBy(ifMatch)) {
             return new SettingsOutcome.Stale();
         }
-        return checked(
-                present,
-                wanted,
-                _ -> new SettingsOutcome.Set(versions.add(present, wanted, editor, null, now)));
+        return checked(present, wanted, _ -> store(present, wanted, Author.person(editor, now)));
     }
 
     /** Checks the merge patch {@code changes} without setting anything. */
@@ -107,9 +112,19 @@ public class SettingsService {
         return patched(
                 present,
                 changes,
-                wanted ->
-                        new SettingsOutcome.Set(
-                                versions.add(present, wanted, null, proposalId, now)));
+                wanted -> store(present, wanted, Author.proposal(proposalId, now)));
+    }
+
+    private SettingsOutcome store(SettingsView present, Settings wanted, Author author) {
+        SettingsView next =
+                versions.add(present, wanted, author.userId(), author.proposalId(), author.at());
+        if (!next.sha256().equals(present.sha256())) {
+            log.add(
+                    present.spaceId(),
+                    author,
+                    List.of(new Change(ChangeKind.RULES, null, present.version(), next.version())));
+        }
+        return new SettingsOutcome.Set(next);
     }
 
     private SettingsOutcome patched(

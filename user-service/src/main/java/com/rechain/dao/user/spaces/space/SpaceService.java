@@ -7,6 +7,9 @@ import com.rechain.dao.platform.response.EntityTag;
 import com.rechain.dao.platform.sql.UniqueKey;
 import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.user.shared.picture.UsedPictures;
+import com.rechain.dao.user.spaces.changelog.Change;
+import com.rechain.dao.user.spaces.changelog.ChangeKind;
+import com.rechain.dao.user.spaces.changelog.ChangeLog;
 import com.rechain.dao.user.spaces.space.SpaceMembers.Standing;
 import com.rechain.dao.user.spaces.space.SpaceUpdateOutcome.NotAllowed;
 import com.rechain.dao.user.spaces.space.SpaceUpdateOutcome.Stale;
@@ -25,6 +28,7 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -38,6 +42,7 @@ public class SpaceService {
     private final UsedPictures pictures;
     private final Invalidations invalidations;
     private final Outbox outbox;
+    private final ChangeLog log;
     private final Clock clock;
 
     SpaceService(
@@ -48,6 +53,7 @@ public class SpaceService {
             UsedPictures pictures,
             Invalidations invalidations,
             Outbox outbox,
+            ChangeLog log,
             Clock clock) {
         this.spaces = spaces;
         this.members = members;
@@ -56,6 +62,7 @@ public class SpaceService {
         this.pictures = pictures;
         this.invalidations = invalidations;
         this.outbox = outbox;
+        this.log = log;
         this.clock = clock;
     }
 
@@ -103,7 +110,7 @@ public class SpaceService {
             // A change that came first makes the version of the space stale, which rolls this back.
             weights.change(space.view().id(), before, after, editor);
         }
-        return updated(space, change);
+        return updated(space, change, editor);
     }
 
     /**
@@ -171,9 +178,20 @@ public class SpaceService {
         return view;
     }
 
-    private SpaceUpdateOutcome updated(Space space, SpaceChange change) {
+    private SpaceUpdateOutcome updated(Space space, SpaceChange change, UUID editor) {
+        SpaceView before = space.view();
         space.update(change, clock.instant());
         SpaceView view = announceChange(space);
+        log.add(
+                view.id(),
+                ChangeLog.Author.person(editor, view.updatedAt()),
+                List.of(
+                        new Change(
+                                ChangeKind.VISIBILITY,
+                                null,
+                                before.visibility(),
+                                view.visibility()),
+                        new Change(ChangeKind.JOINING, null, before.joining(), view.joining())));
         if (change.logo() != null || change.cover() != null) {
             pictures.set(view.id(), view.logo(), view.cover());
         }

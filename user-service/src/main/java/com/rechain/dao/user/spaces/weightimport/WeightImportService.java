@@ -5,6 +5,9 @@ import com.rechain.dao.platform.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.event.outbox.OutboxRows;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.user.spaces.changelog.Change;
+import com.rechain.dao.user.spaces.changelog.ChangeKind;
+import com.rechain.dao.user.spaces.changelog.ChangeLog;
 import com.rechain.dao.user.spaces.list.LeftOut;
 import com.rechain.dao.user.spaces.list.LineErrors;
 import com.rechain.dao.user.spaces.list.ListAccess;
@@ -31,7 +34,6 @@ import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,12 +51,15 @@ public class WeightImportService {
     private final WeightLedger ledger;
     private final Primary primary;
     private final Outbox outbox;
+    private final ChangeLog log;
 
-    WeightImportService(ListAccess spaces, WeightLedger ledger, Primary primary, Outbox outbox) {
+    WeightImportService(
+            ListAccess spaces, WeightLedger ledger, Primary primary, Outbox outbox, ChangeLog log) {
         this.spaces = spaces;
         this.ledger = ledger;
         this.primary = primary;
         this.outbox = outbox;
+        this.log = log;
     }
 
     /** The lines of a list, with the decimals of the space or with those that the list needs. */
@@ -174,36 +179,55 @@ public class WeightImportService {
             List<Assignment> valid,
             List<LeftOut.Reason> leftOut) {
         UUID spaceId = editor.space().id();
-        List<Checkpoint> checkpoints = new ArrayList<>();
-        List<OutboxMessage> events = new ArrayList<>();
-        for (Assignment one : valid.stream().filter(Assignment::changes).toList()) {
-            UUID accountId = one.member().accountId();
-            checkpoints.add(
-                    new Checkpoint(
-                            accountId,
-                            effectiveAt,
-                            one.weight(),
-                            WeightSource.IMPORTED,
-                            editor.accountId()));
-            MembershipChanged payload =
-                    new MembershipChanged(
-                            spaceId,
-                            accountId,
-                            one.member().role(),
-                            MembershipState.ACTIVE,
-                            one.weight(),
-                            effectiveAt,
-                            false);
-            events.add(outbox.message(MembershipChanged.TYPE, spaceId, payload));
-        }
-        ledger.append(spaceId, effectiveAt, checkpoints);
-        primary.call(connection -> announce(connection, events));
-        return new ImportView(
+        List<Assignment> changed = valid.stream().filter(Assignment::changes).toList();
+        ledger.append(
                 spaceId,
                 effectiveAt,
-                checkpoints.size(),
-                valid.size() - checkpoints.size(),
-                leftOut);
+                changed.stream().map(one -> checkpoint(one, editor, effectiveAt)).toList());
+        log.add(
+                spaceId,
+                ChangeLog.Author.person(editor.accountId(), effectiveAt),
+                changed.stream().map(WeightImportService::change).toList());
+        List<OutboxMessage> events =
+                changed.stream().map(one -> event(one, editor, effectiveAt)).toList();
+        primary.call(connection -> announce(connection, events));
+        return new ImportView(
+                spaceId, effectiveAt, changed.size(), valid.size() - changed.size(), leftOut);
+    }
+
+    private static Checkpoint checkpoint(Assignment one, Editor editor, Instant effectiveAt) {
+        return new Checkpoint(
+                one.member().accountId(),
+                effectiveAt,
+                one.weight(),
+                WeightSource.IMPORTED,
+                editor.accountId());
+    }
+
+    private static Change change(Assignment one) {
+        return new Change(
+                ChangeKind.WEIGHT, one.member().accountId(), one.member().weight(), one.weight());
+    }
+
+    private OutboxMessage event(Assignment one, Editor editor, Instant effectiveAt) {
+        Found member = one.member();
+        SpaceView space = editor.space();
+        return outbox.message(
+                MembershipChanged.TYPE,
+                space.id(),
+                new MembershipChanged(
+                        space.id(),
+                        member.accountId(),
+                        member.role(),
+                        MembershipState.ACTIVE,
+                        one.weight(),
+                        effectiveAt,
+                        false,
+                        new MembershipChanged.Before(
+                                member.role(),
+                                member.weight(),
+                                space.weightDecimals(),
+                                editor.accountId())));
     }
 
     private static int announce(Connection connection, List<OutboxMessage> events)

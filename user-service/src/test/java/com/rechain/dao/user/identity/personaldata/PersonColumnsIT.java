@@ -30,6 +30,7 @@ class PersonColumnsIT {
             Set.of(
                     "account_suspension.suspended_by",
                     "audit_entry.actor_id",
+                    "change_entry.changed_by",
                     "join_request.decided_by",
                     "platform_operator.appointed_by",
                     "removal.lifted_by",
@@ -54,6 +55,7 @@ class PersonColumnsIT {
                     // Operators must be able to tell what was done. It is deleted after a time.
                     "audit_entry.account_id",
                     // Votes must be countable again.
+                    "change_entry.account_id",
                     "delegation_part.delegate_id",
                     "delegation_part.delegator_id",
                     "delegation_set.delegator_id",

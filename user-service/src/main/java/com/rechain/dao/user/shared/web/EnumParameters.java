@@ -1,4 +1,4 @@
-package com.rechain.dao.user.operator;
+package com.rechain.dao.user.shared.web;
 
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;

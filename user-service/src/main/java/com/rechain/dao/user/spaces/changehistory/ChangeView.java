@@ -1,0 +1,32 @@
+package com.rechain.dao.user.spaces.changehistory;
+
+import com.rechain.dao.user.spaces.changelog.ChangeKind;
+import com.rechain.dao.user.spaces.settings.content.Settings;
+import java.time.Instant;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** An entry of the change log in API responses. */
+@Schema(name = "ChangeEntry")
+record ChangeView(
+        UUID id,
+        ChangeKind kind,
+        Instant changedAt,
+        @Schema(description = "Who changed it, unless a proposal did") @Nullable UUID changedBy,
+        @Schema(description = "The proposal that changed it") @Nullable UUID proposalId,
+        @Schema(description = "Whose weight or role it is") @Nullable UUID userId,
+        @Schema(
+                        examples = "1250",
+                        description =
+                                "A weight, a role, a version of the settings, a visibility or a way to join. Null if the person joined by this change")
+                @Nullable String before,
+        @Schema(examples = "5") String after,
+        @Schema(description = "The decimals that weights had then") int weightDecimals,
+        @Nullable String weightUnit,
+        @Schema(description = "For RULES: the settings of both versions") @Nullable Rules rules) {
+
+    /** The settings before and after a change. */
+    @Schema(name = "ChangedRules")
+    record Rules(Settings before, Settings after) {}
+}

@@ -1,0 +1,12 @@
+package com.rechain.dao.user.spaces.changelog;
+
+/** What an entry of the change log is about. */
+public enum ChangeKind {
+    /** The weight of a member, in the smallest unit. */
+    WEIGHT,
+    ROLE,
+    /** The version of the settings. */
+    RULES,
+    VISIBILITY,
+    JOINING
+}
