@@ -109,6 +109,9 @@
         <archunit.version>1.4.1</archunit.version>
         <jqwik.version>1.9.3</jqwik.version>
         <webp-imageio.version>0.1.6</webp-imageio.version>
+        <openhtmltopdf.version>1.1.31</openhtmltopdf.version>
+        <dejavu.version>7.0.3</dejavu.version>
+        <zxing.version>3.5.4</zxing.version>
         <aws-sdk.version>2.59.7</aws-sdk.version>
         <s3proxy.version>4.1.0</s3proxy.version>
         <helm-java.version>0.0.21</helm-java.version>
@@ -332,6 +335,32 @@
                 <groupId>com.networknt</groupId>
                 <artifactId>json-schema-validator</artifactId>
                 <version>${json-schema-validator.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.openhtmltopdf</groupId>
+                <artifactId>openhtmltopdf-pdfbox</artifactId>
+                <version>${openhtmltopdf.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>commons-logging</groupId>
+                        <artifactId>commons-logging</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>io.github.openhtmltopdf</groupId>
+                <artifactId>openhtmltopdf-rtl-support</artifactId>
+                <version>${openhtmltopdf.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>net.sf.jasperreports</groupId>
+                <artifactId>jasperreports-fonts</artifactId>
+                <version>${dejavu.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.zxing</groupId>
+                <artifactId>core</artifactId>
+                <version>${zxing.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.sejda.imageio</groupId>

@@ -53,6 +53,67 @@ components:
       format: date-time
       examples:
       - 2022-03-10T16:15:50Z
+    PdfBlock:
+      type: object
+      required:
+      - type
+      description: "CHAPTER (a new page), HEADING, PARAGRAPH and EMPHASIS have a text.\
+        \ The others have rows: LIST an item in each, FACTS and HASHES a name and\
+        \ a value, TABLE its head first, QR_CODE an address and its caption, SIGNATURES\
+        \ what stands below each line."
+      properties:
+        type:
+          $ref: "#/components/schemas/PdfBlockType"
+        text:
+          type: string
+          maxLength: 2000
+        rows:
+          type: array
+          items:
+            type: array
+            maxItems: 13
+            minItems: 1
+            items:
+              type: string
+              maxLength: 1000
+    PdfBlockType:
+      type: string
+      enum:
+      - CHAPTER
+      - HEADING
+      - PARAGRAPH
+      - EMPHASIS
+      - LIST
+      - FACTS
+      - HASHES
+      - TABLE
+      - QR_CODE
+      - SIGNATURES
+    PdfDocument:
+      type: object
+      required:
+      - title
+      - language
+      - blocks
+      properties:
+        title:
+          type: string
+          examples:
+          - Minutes
+          maxLength: 300
+          pattern: \S
+          description: Also at the foot of each page
+        language:
+          type: string
+          examples:
+          - en
+          pattern: "[a-z]{2,3}(-[A-Za-z0-9]{1,8}){0,4}"
+          description: A language tag. Arabic runs from right to left
+        blocks:
+          type: array
+          minItems: 1
+          items:
+            $ref: "#/components/schemas/PdfBlock"
     UUID:
       type: string
       format: uuid
@@ -214,8 +275,129 @@ components:
       scheme: bearer
       bearerFormat: JWT
 tags:
+- name: files
 - name: uploads
 paths:
+  /api/v1/pdfs:
+    post:
+      summary: Typesets a document as a tagged PDF
+      description: "The web app makes minutes with it. Nothing is stored. At most\
+        \ 8,000 blocks and cells, 300,000 characters and 100 QR codes."
+      operationId: typesetPdf
+      tags:
+      - files
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PdfDocument"
+        required: true
+      responses:
+        "200":
+          description: The file
+          content:
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: unavailable
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
   /api/v1/uploads:
     post:
       summary: Uploads a picture or a document

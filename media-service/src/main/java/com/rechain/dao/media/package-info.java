@@ -13,6 +13,8 @@
  * <p>{@link com.rechain.dao.media.unused} asks the other services which files they refer to, and
  * removes those that none needs. {@link com.rechain.dao.media.removal} removes what moderators
  * refuse. {@link com.rechain.dao.media.intake} applies the events of the other services.
+ *
+ * <p>{@link com.rechain.dao.media.pdf} typesets the minutes of votes.
  */
 @NullMarked
 package com.rechain.dao.media;

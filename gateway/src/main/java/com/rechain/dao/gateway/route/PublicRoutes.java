@@ -105,6 +105,8 @@ public final class PublicRoutes {
                         upload("/api/v1/uploads"),
                         upload("/api/v1/uploads/*"),
                         plain("/api/v1/uploads/addresses", MEDIA),
+                        new Route("/api/v1/pdfs", MEDIA, Traffic.BULK, METHODS)
+                                .with(Priority.EXPORT),
                         // Not shared: one picture is as large as hundreds of other responses, the
                         // format depends on the caller, and some are only for members.
                         readOnly("/images/*", MEDIA).unshared(),

@@ -1,0 +1,57 @@
+package com.rechain.dao.media.pdf;
+
+import com.rechain.dao.platform.http.Caching;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The HTTP route that typesets documents. */
+@Path("/api/v1/pdfs")
+@Tag(name = "files")
+@Authenticated
+@RunOnVirtualThread
+public class PdfResource {
+    private static final String PDF = "application/pdf";
+
+    private final Pdfs pdfs;
+
+    PdfResource(Pdfs pdfs) {
+        this.pdfs = pdfs;
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "typesetPdf",
+            summary = "Typesets a document as a tagged PDF",
+            description =
+                    "The web app makes minutes with it. Nothing is stored. At most 8,000 blocks and cells, 300,000 characters and 100 QR codes.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The file",
+            content =
+                    @Content(
+                            mediaType = PDF,
+                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @APIResponse(responseCode = "413", description = "payload-too-large")
+    @APIResponse(responseCode = "503", description = "unavailable")
+    public Response typeset(@NotNull @Valid PdfRequest request) throws InterruptedException {
+        return Response.ok(pdfs.typeset(request), PDF)
+                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"document.pdf\"")
+                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .build();
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Typesets a document that the caller has worded, such as the minutes of votes, as a PDF. {@link
+ * com.rechain.dao.media.pdf.PdfMarkup} turns the blocks into XHTML, and {@link
+ * com.rechain.dao.media.pdf.Typesetter} into pages. Nothing is stored or fetched.
+ */
+@NullMarked
+package com.rechain.dao.media.pdf;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,69 @@
+package com.rechain.dao.media.pdf;
+
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.startsWith;
+
+import com.rechain.dao.media.support.Uploader;
+import com.rechain.dao.test.backing.BackingServicesResource;
+import com.rechain.dao.test.fake.FakeProposalServiceResource;
+import com.rechain.dao.test.fake.FakeUserServiceResource;
+import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.ValidatableResponse;
+import io.restassured.specification.RequestSpecification;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** People who are signed in get a PDF of what they send, within the limits. */
+@QuarkusTest
+@WithTestResource(
+        value = BackingServicesResource.class,
+        initArgs = @ResourceArg(name = "schema", value = "media"))
+@WithTestResource(FakeUserServiceResource.class)
+@WithTestResource(FakeProposalServiceResource.class)
+class PdfIT {
+    private static final Map<String, ?> PARAGRAPH = Map.of("type", "PARAGRAPH", "text", "Accepted");
+
+    @Test
+    void aDocumentIsTypeset() {
+        send(person(), List.of(PARAGRAPH))
+                .statusCode(200)
+                .contentType("application/pdf")
+                .body(startsWith("%PDF-"));
+    }
+
+    @Test
+    void guestsAreRefused() {
+        send(given(), List.of(PARAGRAPH)).statusCode(401);
+    }
+
+    @Test
+    void aDocumentAboveTheLimitsIsRefused() {
+        send(person(), Collections.nCopies(Pdfs.MAX_TEXTS + 1, PARAGRAPH))
+                .statusCode(413)
+                .body("detail", containsString("8000 blocks and cells"));
+    }
+
+    @Test
+    void aQrCodeNeedsAnAddress() {
+        send(person(), List.of(Map.of("type", "QR_CODE", "rows", List.of(List.of("")))))
+                .statusCode(400)
+                .body("detail", containsString("QR code"));
+    }
+
+    private static RequestSpecification person() {
+        return new Uploader(UUID.randomUUID()).request();
+    }
+
+    private static ValidatableResponse send(RequestSpecification caller, List<?> blocks) {
+        return caller.contentType("application/json")
+                .body(Map.of("title", "Minutes", "language", "en", "blocks", blocks))
+                .post("/api/v1/pdfs")
+                .then();
+    }
+}
