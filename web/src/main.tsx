@@ -79,14 +79,15 @@ const routes: Route[] = [
   },
   {
     path: "/s/:slug/log",
-    load: () => import("./pages/space/moderation-log"),
-    messages: ["roles", "space", "space-log"],
+    load: () => import("./pages/space/log/log"),
+    messages: ["roles", "rules", "space", "space-log"],
   },
   {
     path: "/s/:slug/members",
     load: () => import("./pages/space/members/members"),
     messages: ["members", "roles", "space"],
   },
+  { path: "/s/:slug/minutes", load: () => import("./pages/minutes/minutes"), messages: ["minutes"] },
   {
     path: "/s/:slug/rules",
     load: () => import("./pages/space/rules"),

@@ -4,7 +4,17 @@ import { track } from "../telemetry";
 import { accessToken, renewAccessToken } from "./account/session";
 import { freshnessToken, recordWrite } from "./http/freshness";
 import { networkProblem, type Problem, readProblem } from "./problem";
-import type { Arguments, FilePath, Method, PathOf, Paths, RequestInput, RequestOptions, ResponseBody } from "./types";
+import type {
+  Arguments,
+  FilePath,
+  Method,
+  PathOf,
+  Paths,
+  RequestInput,
+  RequestOptions,
+  ResponseBody,
+  Schemas,
+} from "./types";
 
 export interface ApiResponse<T> {
   data: T;
@@ -45,11 +55,17 @@ export const api = {
   patch: call("patch"),
   delete: call("delete"),
   file,
+  pdf,
 };
 
 /** Downloads a file: `saveFile(await api.file("/…/export", { path, query: { format } }))`. */
 async function file<P extends FilePath>(path: P, ...[input]: Arguments<RequestInput<"get", P>>): Promise<File> {
   return (await send("get", path, { ...input, isFile: true } as Request)).data as File;
+}
+
+/** Lets the server typeset a document. */
+async function pdf(body: Schemas["PdfDocument"]): Promise<Blob> {
+  return (await send("post", "/api/v1/pdfs", { body, isFile: true })).data as Blob;
 }
 
 function call<M extends Method>(method: M) {

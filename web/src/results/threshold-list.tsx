@@ -12,22 +12,35 @@ export function formatRequired({ comparison, needed, scale }: ThresholdStatus): 
   return text(`least.${comparison}`, { amount: formatWeight(needed, scale) });
 }
 
+/** Whether the rules ask for anything by it. */
+export function isAsked({ needed, comparison }: ThresholdStatus): boolean {
+  return needed > 0n || comparison === "GT";
+}
+
+/** What was measured, what is needed, and whether it is reached, in words. */
+export function describeThreshold(one: ThresholdStatus) {
+  // Reaching a veto or an objection threshold stops the proposal.
+  const stops = one.name === "veto" || one.base === "AGAINST";
+  return {
+    measured: text(`measure.${measureOf(one)}`, { measured: formatScoreWithUnit(one.measured, one.scale) }),
+    needed: text(stops ? "needed.to-stop" : "needed", { least: formatRequired(one) }),
+    reached: text(one.holds ? "reached" : "missed"),
+    isGood: one.holds !== stops,
+  };
+}
+
 export function ThresholdList({ thresholds }: { thresholds: readonly ThresholdStatus[] }) {
-  const asked = thresholds.filter(({ needed, comparison }) => needed > 0n || comparison === "GT");
+  const asked = thresholds.filter(isAsked);
   return asked.length === 0 ? null : (
     <ul class="needed">
       {asked.map((one) => {
-        // Reaching a veto or an objection threshold stops the proposal.
-        const isGood = one.holds !== (one.name === "veto" || one.base === "AGAINST");
+        const { measured, needed, reached, isGood } = describeThreshold(one);
         return (
           <li key={one.name}>
             <SideIcon tone={isGood ? "for" : "against"} icon={one.holds ? "check" : "close"} />
             <span>
-              {text(`measure.${measureOf(one)}`, { measured: formatScoreWithUnit(one.measured, one.scale) })}{" "}
-              <span class="quiet">
-                · {text(isGood === one.holds ? "needed" : "needed.to-stop", { least: formatRequired(one) })}
-              </span>
-              <span class="hidden"> {text(one.holds ? "reached" : "missed")}</span>
+              {measured} <span class="quiet">· {needed}</span>
+              <span class="hidden"> {reached}</span>
             </span>
           </li>
         );

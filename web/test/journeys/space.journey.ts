@@ -51,7 +51,8 @@ describe("a visitor", () => {
     await expect.poll(() => page.locator(".person-card").count()).toBe(2);
     await expectAccessible(page);
 
-    await page.getByRole("link", { name: "Moderation" }).click();
+    await page.getByRole("link", { name: "Log", exact: true }).click();
+    await page.getByRole("link", { name: "What moderators did" }).click();
     await page.getByText("It names where a neighbour lives.").waitFor();
     await page.getByText("Mei Tanaka hid a comment by Omar Nasser.").waitFor();
     await expectAccessible(page);

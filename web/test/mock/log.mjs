@@ -51,6 +51,9 @@ export function createLog() {
     },
     /** The body of `/log/…`, or null. */
     at(path) {
+      if (path === "/log/checkpoint") {
+        return log.checkpoint();
+      }
       if (path === "/log/keys") {
         return JSON.stringify({ checkpoints: [{ key: log.keys[0] }], receipts: [{ key: log.keys[1] }] });
       }

@@ -28,6 +28,7 @@ const TYPES = {
 };
 const DOWNLOAD_TYPES = {
   ".csv": "text/csv; charset=utf-8",
+  ".pdf": "application/pdf",
   ".xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
   ".zip": "application/zip",
 };

@@ -1,6 +1,26 @@
 // Generated from contracts/openapi/media-service.yaml by `npm run types`. Do not edit.
 
 export interface paths {
+    "/api/v1/pdfs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Typesets a document as a tagged PDF
+         * @description The web app makes minutes with it. Nothing is stored. At most 8,000 blocks and cells, 300,000 characters and 100 QR codes.
+         */
+        post: operations["typesetPdf"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/uploads": {
         parameters: {
             query?: never;
@@ -140,6 +160,27 @@ export interface components {
          * @example 2022-03-10T16:15:50Z
          */
         Instant: string;
+        /** @description CHAPTER (a new page), HEADING, PARAGRAPH and EMPHASIS have a text. The others have rows: LIST an item in each, FACTS and HASHES a name and a value, TABLE its head first, QR_CODE an address and its caption, SIGNATURES what stands below each line. */
+        PdfBlock: {
+            rows?: string[][];
+            text?: string;
+            type: components["schemas"]["PdfBlockType"];
+        };
+        /** @enum {string} */
+        PdfBlockType: "CHAPTER" | "HEADING" | "PARAGRAPH" | "EMPHASIS" | "LIST" | "FACTS" | "HASHES" | "TABLE" | "QR_CODE" | "SIGNATURES";
+        PdfDocument: {
+            blocks: components["schemas"]["PdfBlock"][];
+            /**
+             * @description A language tag. Arabic runs from right to left
+             * @example en
+             */
+            language: string;
+            /**
+             * @description Also at the foot of each page
+             * @example Minutes
+             */
+            title: string;
+        };
         /** @description An error (RFC 9457); some have more fields */
         Problem: {
             /**
@@ -209,6 +250,30 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    typesetPdf: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PdfDocument"];
+            };
+        };
+        responses: {
+            /** @description The file */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+        };
+    };
     upload: {
         parameters: {
             query?: {

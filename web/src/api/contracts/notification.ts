@@ -262,6 +262,11 @@ export interface components {
              */
             voters: number;
         };
+        /** @description Roles, or weights as decimal numbers such as 1250.5. */
+        ChangedValue: {
+            after: string;
+            before: string;
+        };
         /** @enum {string} */
         DeliveryState: "WAITING" | "DONE" | "FAILED";
         /**
@@ -283,6 +288,8 @@ export interface components {
         Notification: {
             /** @description Who did it, if it was a person. */
             actorId: ((string | components["schemas"]["UUID"] | null) | null) | components["schemas"]["UUID"] | null;
+            /** @description For MEMBERSHIP_CHANGED. */
+            change: components["schemas"]["ChangedValue"] | null;
             commentId: components["schemas"]["UUID"] | null;
             /** @description When the vote ends, as it is known now. */
             endsAt: ((string | components["schemas"]["Instant"] | null) | null) | components["schemas"]["Instant"] | null;
@@ -303,7 +310,7 @@ export interface components {
             voteOver: boolean;
         };
         /** @enum {string} */
-        NotificationKind: "INVITED" | "JOINED" | "JOIN_REQUESTED" | "VOTE_OPENED" | "VOTE_ENDS_SOON" | "RESULT" | "DELEGATION" | "REPLY" | "MENTION" | "MODERATION" | "EXECUTION_FAILED";
+        NotificationKind: "INVITED" | "JOINED" | "JOIN_REQUESTED" | "VOTE_OPENED" | "VOTE_ENDS_SOON" | "RESULT" | "DELEGATION" | "REPLY" | "MENTION" | "MODERATION" | "EXECUTION_FAILED" | "MEMBERSHIP_CHANGED";
         NotificationPage: {
             items: components["schemas"]["Notification"][];
             nextCursor: string | null;
@@ -396,7 +403,7 @@ export interface components {
         /** Format: uuid */
         UUID: string;
         /** @enum {string} */
-        Variant: "SUCCEEDED" | "DEFEATED" | "NO_QUORUM" | "TIED" | "VETOED" | "SURVEY_DONE" | "CANCELED" | "GIVEN" | "TAKEN_BACK" | "REMOVED" | "BANNED" | "REFUSED" | "COMMENT_HIDDEN" | "COMMENT_SHOWN" | "COMMENT_TAKEN_DOWN" | "COMMENT_REPORTED" | "MUTED" | "UNMUTED";
+        Variant: "SUCCEEDED" | "DEFEATED" | "NO_QUORUM" | "TIED" | "VETOED" | "SURVEY_DONE" | "CANCELED" | "GIVEN" | "TAKEN_BACK" | "REMOVED" | "BANNED" | "REFUSED" | "COMMENT_HIDDEN" | "COMMENT_SHOWN" | "COMMENT_TAKEN_DOWN" | "COMMENT_REPORTED" | "MUTED" | "UNMUTED" | "WEIGHT" | "ROLE";
         Webhook: {
             active: boolean;
             createdAt: components["schemas"]["Instant"];

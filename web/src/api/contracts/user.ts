@@ -951,6 +951,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/spaces/{idOrSlug}/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Who changed which weight, role or rule of a space, newest first */
+        get: operations["listChanges"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/spaces/{idOrSlug}/delegates": {
         parameters: {
             query?: never;
@@ -1897,6 +1914,42 @@ export interface components {
             /** @example babbage@example.org */
             email: string;
         };
+        ChangedRules: {
+            after: components["schemas"]["SpaceSettings"];
+            before: components["schemas"]["SpaceSettings"];
+        };
+        ChangeEntry: {
+            /** @example 5 */
+            after: string;
+            /**
+             * @description A weight, a role, a version of the settings, a visibility or a way to join. Null if the person joined by this change
+             * @example 1250
+             */
+            before: string | null;
+            changedAt: components["schemas"]["Instant"];
+            /** @description Who changed it, unless a proposal did */
+            changedBy: components["schemas"]["UUID"] | null;
+            id: components["schemas"]["UUID"];
+            kind: components["schemas"]["ChangeKind"];
+            /** @description The proposal that changed it */
+            proposalId: components["schemas"]["UUID"] | null;
+            /** @description For RULES: the settings of both versions */
+            rules: components["schemas"]["ChangedRules"] | null;
+            /** @description Whose weight or role it is */
+            userId: components["schemas"]["UUID"] | null;
+            /**
+             * Format: int32
+             * @description The decimals that weights had then
+             */
+            weightDecimals: number;
+            weightUnit: string | null;
+        };
+        ChangeEntryPage: {
+            items: components["schemas"]["ChangeEntry"][];
+            nextCursor: string | null;
+        };
+        /** @enum {string} */
+        ChangeKind: "WEIGHT" | "ROLE" | "RULES" | "VISIBILITY" | "JOINING";
         ChangePasswordRequest: {
             /** @example tea with the difference engine */
             currentPassword: string;
@@ -4814,6 +4867,34 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+        };
+    };
+    listChanges: {
+        parameters: {
+            query?: {
+                cursor?: string;
+                kind?: components["schemas"]["ChangeKind"];
+                limit?: number;
+                /** @description Only the weights and roles of this person */
+                userId?: components["schemas"]["UUID"];
+            };
+            header?: never;
+            path: {
+                idOrSlug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangeEntryPage"];
+                };
             };
         };
     };

@@ -23,7 +23,7 @@ export default function ModerationPage({ params: { slug = "" } }: PageProps) {
             <MutedMembers spaceId={space.id} />
           </Section>
           <p class="more">
-            <a href={`/s/${space.slug}/log`}>{text("log")}</a>
+            <a href={`/s/${space.slug}/log?of=moderation`}>{text("log")}</a>
           </p>
         </>
       )}

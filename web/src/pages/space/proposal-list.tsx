@@ -46,6 +46,10 @@ export function ProposalList({ context, query }: { context: SpaceContext; query:
         />
         <StateFilter value={state} onChange={(next) => filter({ state: next })} />
         <CalendarButton space={context.space} />
+        <a class="button" href={`/s/${context.space.slug}/minutes`}>
+          <Icon name="download" />
+          {text("minutes")}
+        </a>
       </div>
       <TopicFilter of={found.data ?? []} value={label} onChange={(next) => filter({ label: next })} />
       <PagedList

@@ -13,6 +13,7 @@ const NEWS = [
   ["INVITED", null, "layla", null, 150],
   ["RESULT", "NO_QUORUM", null, 7, 200],
   ["JOIN_REQUESTED", null, "newcomer", null, 240],
+  ["MEMBERSHIP_CHANGED", "WEIGHT", "mei", null, 260],
 ];
 
 export default (data) => {
@@ -31,6 +32,7 @@ export default (data) => {
       commentId: kind === "MENTION" ? idOf("comment") : null,
       actorId: actor && idOf(actor),
       reason,
+      change: variant === "WEIGHT" ? { before: "1250.5", after: "5" } : null,
       shownAt: data.at(-hoursAgo),
       readAt: i < 3 ? null : data.at(-hoursAgo + 0.2),
       voteOver: id !== null && state !== "ACTIVE",

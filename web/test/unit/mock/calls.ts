@@ -177,6 +177,10 @@ export const CALLS = {
     ["POST /invitation-links/bakery", 201, { as: "newcomer" }],
     ["POST /invitation-links/bakery", 200, { as: "newcomer" }],
   ],
+  changes: [
+    [`GET ${HARBOUR}/changes`, 200],
+    ["POST /pdfs", 200, { body: { title: "Minutes", language: "en", blocks: [] } }],
+  ],
   delegations: [
     [`GET ${HARBOUR}/delegates`, 200],
     [`GET ${HARBOUR}/delegations`, 200],

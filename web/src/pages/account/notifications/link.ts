@@ -12,5 +12,8 @@ export function linkOf(notification: Schemas["Notification"]): string {
   if (spaceId === null) {
     return "/notifications";
   }
+  if (kind === "MEMBERSHIP_CHANGED") {
+    return `/s/${spaceId}/log?show=mine`;
+  }
   return kind === "JOIN_REQUESTED" ? `/s/${spaceId}/settings/requests` : `/s/${spaceId}`;
 }

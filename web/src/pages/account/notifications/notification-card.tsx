@@ -3,6 +3,7 @@ import { Icon, type IconName } from "../../../components/picture/icon";
 import { RelativeTime, useNow } from "../../../components/text/time";
 import { PersonName } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
+import { formatAmount } from "../../../i18n/weights";
 import { linkOf } from "./link";
 
 const text = messages<typeof import("../../../i18n/notifications.en.json")>("notifications");
@@ -21,6 +22,7 @@ const ICONS: Record<Notification["kind"], IconName> = {
   MENTION: "talk",
   MODERATION: "alert",
   EXECUTION_FAILED: "alert",
+  MEMBERSHIP_CHANGED: "people",
 };
 
 /** One notification in the inbox, as a sentence that links to its subject. */
@@ -55,20 +57,28 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
 }
 
 function Sentence({ of, isOver }: { of: Notification; isOver: boolean }) {
-  const { kind, variant, actorId, spaceName, proposalTitle } = of;
+  const { kind, variant, actorId, spaceName, proposalTitle, change } = of;
   return (
     <>
-      {text.with(isOver ? "over" : idempotencyKey(kind, variant), {
+      {text.with(isOver ? "over" : messageKey(kind, variant), {
         actor: actorId === null ? text("someone") : <PersonName id={actorId} />,
         space: <bdi>{spaceName ?? text("a-space")}</bdi>,
         proposal: <bdi>{proposalTitle ?? text("a-proposal")}</bdi>,
+        ...(variant === "WEIGHT" &&
+          change && { before: formatDecimal(change.before), after: formatDecimal(change.after) }),
       })}
     </>
   );
 }
 
+/** "1250.5" in the user's format. */
+function formatDecimal(amount: string): string {
+  const [whole, fraction = ""] = amount.split(".");
+  return formatAmount(whole + fraction, { weightDecimals: fraction.length });
+}
+
 /** Falls back to a general message for kinds that are newer than this app. */
-function idempotencyKey(kind: string, variant: string | null): Parameters<typeof text>[0] {
+function messageKey(kind: string, variant: string | null): Parameters<typeof text>[0] {
   const key = variant === null ? kind : `${kind}.${variant}`;
   return (text.find(key) === null ? "other" : key) as Parameters<typeof text>[0];
 }

@@ -11,7 +11,7 @@ const TIMINGS: readonly Timing[] = ["AT_ONCE", "DAILY", "NEVER"];
 const GROUPS: Readonly<Record<"votes" | "talk" | "members" | "duties", readonly NotificationKind[]>> = {
   votes: ["VOTE_OPENED", "VOTE_ENDS_SOON", "RESULT", "DELEGATION"],
   talk: ["MENTION", "REPLY", "MODERATION"],
-  members: ["INVITED", "JOINED"],
+  members: ["INVITED", "JOINED", "MEMBERSHIP_CHANGED"],
   duties: ["JOIN_REQUESTED", "EXECUTION_FAILED"],
 };
 

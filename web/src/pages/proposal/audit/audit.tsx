@@ -7,6 +7,7 @@ import { Notice } from "../../../components/page/notice";
 import { Page, Section } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
 import type { PageProps } from "../../../shell/router";
+import { isVotingOver } from "../timeline";
 import { Downloads } from "./downloads";
 import { ReceiptCheck } from "./receipt-check";
 import { ResultCheck } from "./result-check";
@@ -18,8 +19,9 @@ const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 /** The audit page of a vote: the browser verifies its result and receipts with the public log. */
 export default function AuditPage({ params: { id = "" } }: PageProps) {
   const proposal = useGet("/api/v1/proposals/{id}", { path: { id } });
-  const result = useGet("/api/v1/proposals/{id}/result", { path: { id } });
-  const hasAnswer = result.data !== null || result.problem !== null;
+  const isOver = proposal.data !== null && isVotingOver(proposal.data);
+  const result = useGet(isOver ? "/api/v1/proposals/{id}/result" : null, { path: { id } });
+  const hasAnswer = !isOver || result.data !== null || result.problem !== null;
   return (
     <Page
       title={text("title")}

@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ActionButton } from "../../../components/form/action-button";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -51,6 +52,16 @@ export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
             result.problem && <ErrorNotice problem={result.problem} reload={reload} />
           )}
         </div>
+        {data && (
+          <div class="row after-result">
+            <ActionButton
+              onPress={async () => (await import("../../minutes/save-minutes")).saveMinutes(proposal.spaceId, [id])}
+            >
+              <Icon name="download" />
+              {text("minutes")}
+            </ActionButton>
+          </div>
+        )}
       </Section>
       <div class="folds">
         {mine && (

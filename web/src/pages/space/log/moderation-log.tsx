@@ -1,30 +1,22 @@
-import { useList } from "../../api/queries";
-import type { Schemas } from "../../api/types";
-import { EmptyState } from "../../components/list/empty-state";
-import { PagedList } from "../../components/list/paged-list";
-import { Section } from "../../components/page/page";
-import { RelativeTime } from "../../components/text/time";
-import { PersonName } from "../../connected/person";
-import { formatTime } from "../../i18n/dates";
-import { messages } from "../../i18n/messages";
-import type { PageProps } from "../../shell/router";
-import { SpaceLayout } from "./layout";
+import type { ComponentChildren } from "preact";
+import { useList } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { EmptyState } from "../../../components/list/empty-state";
+import { PagedList } from "../../../components/list/paged-list";
+import { Section } from "../../../components/page/page";
+import { RelativeTime } from "../../../components/text/time";
+import { PersonName } from "../../../connected/person";
+import { formatTime } from "../../../i18n/dates";
+import { messages } from "../../../i18n/messages";
+import { ProposalLink } from "./proposal-link";
 
-const text = messages<typeof import("../../i18n/space-log.en.json")>("space-log");
+const text = messages<typeof import("../../../i18n/space-log.en.json")>("space-log");
 
 /** The public moderation log of a space. */
-export default function ModerationLogPage({ params: { slug = "" } }: PageProps) {
-  return (
-    <SpaceLayout slug={slug} tab="log">
-      {({ space }) => <ModerationLog spaceId={space.id} />}
-    </SpaceLayout>
-  );
-}
-
-function ModerationLog({ spaceId }: { spaceId: string }) {
+export function ModerationLog({ spaceId, more }: { spaceId: string; more: ComponentChildren }) {
   const entries = useList("/api/v1/proposals/moderation-log", { query: { spaceId } });
   return (
-    <Section title={text("title")}>
+    <Section title={text("title")} more={more}>
       <p class="quiet before-list">{text("lead")}</p>
       <PagedList
         of={entries}
@@ -55,7 +47,8 @@ function LogEntryCard({ of }: { of: Schemas["ModerationEntry"] }) {
       <div class="facts">
         <RelativeTime at={of.actedAt} />
         {of.mutedUntil && <span>{text("muted-until", { time: formatTime(new Date(of.mutedUntil)) })}</span>}
-        {of.proposalId && <a href={`/p/${of.proposalId}${comment}`}>{text("to-proposal")}</a>}
+        {of.proposalId && !of.fileKey && <a href={`/p/${of.proposalId}${comment}`}>{text("to-proposal")}</a>}
+        {of.proposalId && of.fileKey && <ProposalLink id={of.proposalId} />}
       </div>
     </div>
   );

@@ -1,0 +1,82 @@
+import { useState } from "preact/hooks";
+import { useGet, useList } from "../../api/queries";
+import type { Schemas } from "../../api/types";
+import { ActionButton } from "../../components/form/action-button";
+import { EmptyState } from "../../components/list/empty-state";
+import { PagedList } from "../../components/list/paged-list";
+import { Await } from "../../components/loading/await";
+import { Skeleton } from "../../components/loading/skeleton";
+import { Page } from "../../components/page/page";
+import { Icon } from "../../components/picture/icon";
+import { formatDate } from "../../i18n/dates";
+import { messages } from "../../i18n/messages";
+import type { PageProps } from "../../shell/router";
+
+const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
+const common = messages<typeof import("../../i18n/common.en.json")>("common");
+
+const MAX_VOTES = 50;
+const UNDECIDED: readonly Schemas["ProposalState"][] = ["SIGNING", "PENDING", "ACTIVE", "TALLYING", "CANCELED"];
+
+/** The page on which people choose decided votes of a space for one PDF. */
+export default function MinutesPage({ params: { slug = "" } }: PageProps) {
+  const space = useGet("/api/v1/spaces/{idOrSlug}", { path: { idOrSlug: slug } });
+  const back = (
+    <a href={`/s/${slug}`} dir="auto">
+      {space.data?.name ?? "…"}
+    </a>
+  );
+  return (
+    <Page title={text("title")} above={back} lead={text("lead")} narrow>
+      <Await of={space} fallback={<Skeleton />}>
+        {({ id }) => <VoteChoice spaceId={id} />}
+      </Await>
+    </Page>
+  );
+}
+
+function VoteChoice({ spaceId }: { spaceId: string }) {
+  const found = useList("/api/v1/proposals", { query: { spaceId, sort: "newest", limit: 100 } });
+  const decided = found.data?.filter(({ state }) => !UNDECIDED.includes(state)) ?? null;
+  const [chosen, choose] = useState<readonly string[]>([]);
+  const toggle = (id: string) => choose(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id]);
+  return (
+    <div class="stack">
+      <PagedList
+        of={{ ...found, data: decided?.length === 0 && found.hasMore ? found.data : decided }}
+        keyOf={({ id }) => id}
+        empty={<EmptyState icon="vote" title={text("none")} />}
+      >
+        {({ id, number, title, state, endsAt }) => (
+          <label class="choice">
+            <input
+              type="checkbox"
+              checked={chosen.includes(id)}
+              disabled={UNDECIDED.includes(state) || (chosen.length === MAX_VOTES && !chosen.includes(id))}
+              onChange={() => toggle(id)}
+            />
+            <span>
+              <span>{text("question", { number, title })}</span>
+              <span class="hint">
+                {common(`state.${state}`)} · {formatDate(new Date(endsAt))}
+              </span>
+            </span>
+          </label>
+        )}
+      </PagedList>
+      {chosen.length > 0 && (
+        <div class="row minutes-bar">
+          <ActionButton
+            kind="primary"
+            onPress={async () => (await import("./save-minutes")).saveMinutes(spaceId, chosen)}
+            errorText={({ code }) => (code === "payload-too-large" ? text("too-long") : null)}
+          >
+            <Icon name="download" />
+            {text("save", { number: chosen.length })}
+          </ActionButton>
+          {chosen.length === MAX_VOTES && <span role="status">{text("most", { number: MAX_VOTES })}</span>}
+        </div>
+      )}
+    </div>
+  );
+}

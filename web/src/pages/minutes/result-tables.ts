@@ -1,0 +1,86 @@
+// The numbers of a result as tables that fit a sheet of paper. The first row of each is its head.
+import type { ResultDocument } from "../../count/model";
+import { Ratio } from "../../count/ratio";
+import { messages } from "../../i18n/messages";
+import { formatNumber } from "../../i18n/numbers";
+import { formatAmount } from "../../i18n/weights";
+import { formatRatioShare, formatScore } from "../../results/format";
+import type { TallyViewModel } from "../../results/view-model";
+
+const text = messages<typeof import("../../i18n/result.en.json")>("result");
+const own = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
+
+const COLUMNS = 5;
+/** The duels of more options would fill pages. Their scores are still shown. */
+const MAX_DUEL_OPTIONS = 20;
+
+type Table = string[][];
+
+export function resultTables(result: ResultDocument, model: TallyViewModel): Table[] {
+  if (result.rounds) {
+    return split(roundTable(result.rounds, model));
+  }
+  if (result.spending) {
+    return [budgetTable(result.spending, model)];
+  }
+  const { pairs } = result;
+  return [scoreTable(model), ...(pairs && pairs.length <= MAX_DUEL_OPTIONS ? split(duelTable(pairs, model)) : [])];
+}
+
+function scoreTable({ scores, cast, system, scoreScale }: TallyViewModel): Table {
+  const isWeight = !["score", "borda", "copeland", "schulze"].includes(system);
+  const share = (value: Ratio) => (cast === 0n ? "–" : formatRatioShare(value, Ratio.of(cast)));
+  return [
+    [text("option"), scoreScale.weightUnit ?? text(isWeight ? "column.votes" : "column.points"), text("column.share")],
+    ...scores.map(({ label, value }) => [label, formatScore(value, scoreScale, 3), share(value)]),
+  ].map((row) => row.slice(0, isWeight ? 3 : 2));
+}
+
+function roundTable(rounds: NonNullable<ResultDocument["rounds"]>, { scores, scale }: TallyViewModel): Table {
+  const cell = ({ standing, elected, eliminated }: (typeof rounds)[number], choice: number) => {
+    const weight = standing.find((one) => one.choice === choice)?.weight;
+    const fate = elected.includes(choice) ? "round.elected" : eliminated.includes(choice) ? "round.eliminated" : null;
+    const votes = weight === undefined ? "" : formatScore(Ratio.parse(weight), scale, 3);
+    return fate ? `${votes} (${text(fate)})` : votes;
+  };
+  const inactive = rounds.map((round) =>
+    Object.values(round.inactive).reduce((all, weight) => all.plus(Ratio.parse(weight)), Ratio.ZERO),
+  );
+  return [
+    [text("option"), ...rounds.map((_, round) => text("round", { round: round + 1 }))],
+    ...scores.map(({ choice, label }) => [label, ...rounds.map((round) => cell(round, choice))]),
+    [text("inactive"), ...inactive.map((weight) => formatScore(weight, scale, 3))],
+  ];
+}
+
+function duelTable(pairs: NonNullable<ResultDocument["pairs"]>, { scores, scale }: TallyViewModel): Table {
+  return [
+    [own("duels"), ...scores.map(({ label }) => label)],
+    ...scores.map(({ label }, row) => [
+      label,
+      ...(pairs[row] ?? []).map((votes, column) => (row === column ? "–" : formatAmount(votes, scale))),
+    ]),
+  ];
+}
+
+function budgetTable(spending: NonNullable<ResultDocument["spending"]>, { scores, scale }: TallyViewModel): Table {
+  return [
+    [text("option"), own("cost"), text("column.votes"), own("funded")],
+    ...spending.map(({ choice, cost, support, answer }) => [
+      scores[choice - 1]?.label ?? "",
+      formatNumber(cost),
+      formatScore(Ratio.parse(support), scale, 3),
+      own(answer === "FUNDED" ? "yes" : "no"),
+    ]),
+  ];
+}
+
+/** Splits a wide table. Each part repeats the first column, and leaves out the rows that are empty in it. */
+function split(table: Table): Table[] {
+  const parts = Math.ceil(((table[0]?.length ?? 1) - 1) / COLUMNS);
+  return Array.from({ length: parts }, (_, part) =>
+    table
+      .map(([name = "", ...cells]) => [name, ...cells.slice(part * COLUMNS, (part + 1) * COLUMNS)])
+      .filter((row) => row.slice(1).some((cell) => cell !== "")),
+  );
+}

@@ -1,0 +1,37 @@
+// Loads what the minutes of some votes say, and saves them as one PDF.
+import { api } from "../../api/client";
+import { parseCheckpoint } from "../../audit/log/note";
+import { fetchLog } from "../../audit/log/public-log";
+import { saveFile } from "../../components/file/save-file";
+import { localZone } from "../../i18n/dates";
+import { language } from "../../i18n/language";
+import { loadMessages, messages } from "../../i18n/messages";
+import { type DecidedVote, minutesDocument } from "./minutes-document";
+
+const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
+
+export async function saveMinutes(spaceId: string, ids: readonly string[]): Promise<void> {
+  await loadMessages(["minutes", "proposal", "result", "rules"], language());
+  const { space, settings } = (await api.get("/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: spaceId } }))
+    .data;
+  const votes: DecidedVote[] = [];
+  for (const id of ids) {
+    const [proposal, result] = await Promise.all([
+      api.get("/api/v1/proposals/{id}", { path: { id } }),
+      api.get("/api/v1/proposals/{id}/result", { path: { id } }),
+    ]);
+    votes.push({ proposal: proposal.data, result: result.data });
+  }
+  votes.sort((one, other) => one.proposal.number - other.proposal.number);
+  const pdf = await api.pdf(
+    minutesDocument(votes, {
+      spaceName: space.name,
+      zone: settings.settings.voting?.timeZone ?? localZone(),
+      origin: location.origin,
+      checkpoint: parseCheckpoint(await (await fetchLog("checkpoint")).text()),
+      now: new Date(),
+    }),
+  );
+  const numbers = new Set([votes[0]?.proposal.number, votes.at(-1)?.proposal.number]);
+  saveFile(new File([pdf], `${[text("file"), space.slug, ...numbers].join("-")}.pdf`, { type: pdf.type }));
+}

@@ -1,0 +1,64 @@
+import type { ComponentChildren } from "preact";
+import { account } from "../../../api/account/session";
+import { useList } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { EmptyState } from "../../../components/list/empty-state";
+import { FilterSelect } from "../../../components/list/filter-select";
+import { PagedList } from "../../../components/list/paged-list";
+import { Section } from "../../../components/page/page";
+import { messages } from "../../../i18n/messages";
+import { useUrlFilters } from "../../../shell/use-url-filters";
+import { useStore } from "../../../store";
+import { ChangeCard } from "./change-card";
+
+const text = messages<typeof import("../../../i18n/space-log.en.json")>("space-log");
+
+const KINDS = ["WEIGHT", "ROLE", "RULES"] as const;
+
+interface Props {
+  space: Schemas["Space"];
+  query: URLSearchParams;
+  more: ComponentChildren;
+}
+
+/** Who changed which weight, role or rule of a space. `?show=mine` lists the changes of the reader's own. */
+export function ChangeLog({ space, query, more }: Props) {
+  const me = useStore(account);
+  const [{ show }, filter] = useUrlFilters(query, ["show"]);
+  const kind = KINDS.find((one) => one === show);
+  const userId = show === "mine" ? me?.id : undefined;
+  const entries = useList("/api/v1/spaces/{idOrSlug}/changes", {
+    path: { idOrSlug: space.id },
+    query: { kind, userId },
+  });
+  return (
+    <Section title={text("changes")} more={more}>
+      <div class="filters">
+        <FilterSelect
+          label={text("show")}
+          value={kind ?? (userId ? "mine" : "")}
+          onChange={(next) => filter({ show: next })}
+        >
+          <option value="">{text("show.all")}</option>
+          {me && <option value="mine">{text("show.mine")}</option>}
+          {KINDS.map((one) => (
+            <option key={one} value={one}>
+              {text(`show.${one}`)}
+            </option>
+          ))}
+        </FilterSelect>
+      </div>
+      <PagedList
+        of={entries}
+        keyOf={({ id }) => id}
+        empty={
+          <EmptyState title={text("changes.empty")}>
+            <p class="quiet">{text("changes.empty.hint")}</p>
+          </EmptyState>
+        }
+      >
+        {(entry) => <ChangeCard of={entry} space={space} />}
+      </PagedList>
+    </Section>
+  );
+}
