@@ -30,6 +30,7 @@ class LayersTest {
     private static final String[] COMMANDS = {
         "..perf.bench..",
         "..perf.capacity..",
+        "..perf.chaos..",
         "..perf.check..",
         "..perf.diagnose..",
         "..perf.lab..",

@@ -20,6 +20,7 @@ import com.rechain.dao.perf.bench.suite.session.RefreshBenchmark;
 import com.rechain.dao.perf.bench.suite.upload.UploadsBenchmark;
 import com.rechain.dao.perf.bench.suite.visit.VisitsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.ExportBenchmark;
+import com.rechain.dao.perf.bench.suite.vote.LogBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.ShardsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.StreamsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.TallyBenchmark;
@@ -43,6 +44,7 @@ final class Benchmarks {
                     new ListBenchmark(),
                     new MicrocacheBenchmark(),
                     new VotesBenchmark(),
+                    new LogBenchmark(),
                     new ShardsBenchmark(),
                     new TallyReadBenchmark(),
                     new ExportBenchmark(),

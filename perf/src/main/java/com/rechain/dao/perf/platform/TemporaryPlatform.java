@@ -44,8 +44,13 @@ public final class TemporaryPlatform implements LocalPlatform {
     private final Thread closing;
     private Fleet fleet;
 
-    private TemporaryPlatform(
-            Path root, TemporaryFolder state, UnaryOperator<FleetSettings> settings) {
+    /** Changes the usual settings. The backing servers do not run yet. */
+    @FunctionalInterface
+    public interface Settings {
+        FleetSettings of(FleetSettings usual, EmbeddedBacking backing);
+    }
+
+    private TemporaryPlatform(Path root, TemporaryFolder state, Settings settings) {
         this.state = state;
         closing = new Thread(() -> stop(state::close));
         backing =
@@ -58,7 +63,7 @@ public final class TemporaryPlatform implements LocalPlatform {
                         .withoutRateLimits()
                         .withVariable(
                                 ServiceName.USER_SERVICE, "DAO_TOKENS_LIFETIME", TOKEN_LIFETIME);
-        this.settings = settings.apply(usual);
+        this.settings = settings.of(usual, backing);
         fleet = Fleet.of(backing, this.settings);
     }
 
@@ -70,6 +75,16 @@ public final class TemporaryPlatform implements LocalPlatform {
      */
     public static TemporaryPlatform start(
             Path root, String name, UnaryOperator<FleetSettings> settings, Progress progress) {
+        return launch(root, name, (usual, _) -> settings.apply(usual), progress);
+    }
+
+    /** The same with settings that depend on the addresses of the backing servers. */
+    public static TemporaryPlatform start(Path root, String name, Settings settings) {
+        return launch(root, name, settings, SILENT);
+    }
+
+    private static TemporaryPlatform launch(
+            Path root, String name, Settings settings, Progress progress) {
         String unique =
                 "%s-%d-%d"
                         .formatted(name, ProcessHandle.current().pid(), STARTED.incrementAndGet());

@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.bench.trial;
 
 import com.rechain.dao.devstack.fleet.AotCache;
+import com.rechain.dao.devstack.fleet.AotMode;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.Training;
 import com.rechain.dao.devstack.training.AotTraining;
@@ -107,6 +108,12 @@ public final class Trial implements AutoCloseable {
             figures.note("without a peer: " + e.sentence());
             return Optional.empty();
         }
+    }
+
+    /** Starts the services of a built checkout without AOT caches, which another one may lack. */
+    public TemporaryPlatform startUntrained(Path checkout) {
+        close();
+        return start(checkout, settings -> settings.withAot(AotMode.OFF));
     }
 
     private TemporaryPlatform start(Path checkout, UnaryOperator<FleetSettings> settings) {

@@ -32,6 +32,12 @@ final class BallotComparison {
         List<Ledger.Ballot> ballots = ledger.ballots(proposals);
         requireAcknowledged(ballots);
         requireNoOthers(ballots);
+        compareDerived(proposals, ballots, events);
+    }
+
+    /** Checks that counters and events follow from the stored ballots. */
+    void compareDerived(
+            Collection<String> proposals, List<Ledger.Ballot> ballots, List<Event> events) {
         counters(proposals, ballots);
         mismatches.checked("ballots", ballots.size());
         List<String> effects = ballots.stream().flatMap(BallotComparison::effects).toList();

@@ -75,6 +75,25 @@ public final class DatabaseLedger implements Ledger {
     }
 
     @Override
+    public List<Revision> revisions(String proposal) {
+        return rows(
+                "SELECT "
+                        + uuid("r.voter_id")
+                        + ", r.revision, r.choice, COALESCE(r.reason, ''), r.receipt, (SELECT COUNT(*) FROM voting.log_entry e"
+                        + " WHERE e.proposal_id = r.proposal_id AND e.record_hash = r.ballot_hash)"
+                        + " FROM voting.ballot_revision r WHERE r.proposal_id = UNHEX(?)",
+                row ->
+                        new Revision(
+                                row.getString(1),
+                                row.getInt(2),
+                                row.getString(3),
+                                row.getString(4),
+                                row.getString(5),
+                                row.getInt(6)),
+                hex(proposal));
+    }
+
+    @Override
     public Map<String, Counter> counters(String proposal) {
         Map<String, Counter> counters = new TreeMap<>();
         rows(

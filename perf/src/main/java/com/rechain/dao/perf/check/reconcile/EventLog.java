@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -34,15 +35,20 @@ public final class EventLog {
     private final Map<String, Object> settings;
     private final Map<TopicPartition, Long> begin;
 
-    private EventLog(Map<String, Object> settings) {
+    private EventLog(Map<String, Object> settings, Map<TopicPartition, Long> begin) {
         this.settings = settings;
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
-            begin = Map.copyOf(consumer.endOffsets(partitions(consumer)));
-        }
+        this.begin = begin;
     }
 
     /** Starts at the current end of the log. */
     public static EventLog fromNow(String kafka) {
+        Map<String, Object> settings = fromTheStart(kafka).settings;
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
+            return new EventLog(settings, Map.copyOf(consumer.endOffsets(partitions(consumer))));
+        }
+    }
+
+    public static EventLog fromTheStart(String kafka) {
         return new EventLog(
                 Map.of(
                         "bootstrap.servers",
@@ -54,7 +60,8 @@ public final class EventLog {
                         "enable.auto.commit",
                         "false",
                         "auto.offset.reset",
-                        "earliest"));
+                        "earliest"),
+                Map.of());
     }
 
     /**
@@ -69,6 +76,12 @@ public final class EventLog {
                             .formatted(waiting(primary)));
         }
         List<Event> events = new ArrayList<>();
+        read(record -> event(record).ifPresent(events::add));
+        return events;
+    }
+
+    /** Reads all records since the start, as Kafka has them now. */
+    public void read(Consumer<ConsumerRecord<byte[], byte[]>> reader) {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
             List<TopicPartition> partitions = partitions(consumer);
             Map<TopicPartition, Long> end = consumer.endOffsets(partitions);
@@ -78,10 +91,9 @@ public final class EventLog {
             while (partitions.stream()
                     .anyMatch(partition ->
                             consumer.position(partition) < end.getOrDefault(partition, 0L))) {
-                consumer.poll(POLL).forEach(record -> event(record).ifPresent(events::add));
+                consumer.poll(POLL).forEach(reader);
             }
         }
-        return events;
     }
 
     private static List<TopicPartition> partitions(KafkaConsumer<byte[], byte[]> consumer) {
@@ -107,7 +119,12 @@ public final class EventLog {
         String type = header(record, "event-type");
         return switch (type) {
             case "user.registered.v1" -> eventOf(record, type, "userId");
-            case "proposal.published.v1" -> eventOf(record, type, "proposalId");
+            case "proposal.published.v1",
+                    "electorate.ready.v1",
+                    "proposal.started.v1",
+                    "result.certified.v1",
+                    "proposal.concluded.v1" ->
+                    eventOf(record, type, "proposalId");
             case "ballot.recorded.v1" -> eventOf(record, type, "proposalId", "voterId", "revision");
             default -> Optional.empty();
         };

@@ -25,6 +25,14 @@ public interface Ledger {
         }
     }
 
+    /**
+     * One of the ballots that a voter has cast in turn.
+     *
+     * @param logged how often the public log has it
+     */
+    record Revision(
+            String voter, int revision, String choice, String reason, String receipt, int logged) {}
+
     /** A counter of a proposal's running tally, summed over its shards. */
     record Counter(String choice, long ballots, String weight) {}
 
@@ -47,6 +55,9 @@ public interface Ledger {
 
     /** All ballots on these proposals. */
     List<Ballot> ballots(Collection<String> proposals);
+
+    /** Every ballot that was ever cast on a proposal. */
+    List<Revision> revisions(String proposal);
 
     /** The running tally of a proposal, by choice. */
     Map<String, Counter> counters(String proposal);

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 /** A ledger in memory that a test fills. */
 final class InMemoryLedger implements Ledger {
+    final List<Revision> revisions = new ArrayList<>();
     final List<Account> accounts = new ArrayList<>();
     final List<Proposal> proposals = new ArrayList<>();
     final List<Ballot> ballots = new ArrayList<>();
@@ -29,6 +30,11 @@ final class InMemoryLedger implements Ledger {
     @Override
     public List<Ballot> ballots(Collection<String> of) {
         return ballots;
+    }
+
+    @Override
+    public List<Revision> revisions(String proposal) {
+        return revisions;
     }
 
     @Override

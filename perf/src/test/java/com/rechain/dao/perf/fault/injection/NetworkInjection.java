@@ -2,6 +2,7 @@ package com.rechain.dao.perf.fault.injection;
 
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.port.InstancePorts;
+import com.rechain.dao.perf.platform.TcpProxy;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.perf.workload.Workload;
 import com.rechain.dao.services.ServiceName;
@@ -13,7 +14,7 @@ import java.util.List;
 /** A slow network between the gateway and the services. */
 final class NetworkInjection implements Injection {
     private final Duration delay;
-    private final List<DelayProxy> proxies = new ArrayList<>();
+    private final List<TcpProxy> proxies = new ArrayList<>();
 
     /**
      * @param delay in each direction
@@ -34,7 +35,7 @@ final class NetworkInjection implements Injection {
         for (ServiceName service : ServiceName.values()) {
             if (service != ServiceName.GATEWAY) {
                 InstancePorts ports = platform.ports(service, 0);
-                DelayProxy proxy = DelayProxy.to(ports.http(), delay);
+                TcpProxy proxy = TcpProxy.to(ports.http(), delay);
                 proxies.add(proxy);
                 settings =
                         settings.withVariable(
@@ -50,7 +51,7 @@ final class NetworkInjection implements Injection {
     @Override
     public AutoCloseable begin(TemporaryPlatform platform, Workload workload) {
         return () -> {
-            for (DelayProxy proxy : proxies) {
+            for (TcpProxy proxy : proxies) {
                 proxy.close();
             }
         };

@@ -1,4 +1,4 @@
-package com.rechain.dao.perf.fault.injection;
+package com.rechain.dao.perf.platform;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,35 +9,56 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 
-/** A TCP proxy that delays everything between two processes, in both directions. */
-final class DelayProxy implements AutoCloseable {
+/**
+ * Stands between two processes of this machine, and can delay, hold back or redirect their traffic.
+ */
+public final class TcpProxy implements AutoCloseable {
     private static final int BUFFER = 64 * 1_024;
 
     private final ServerSocket listener;
-    private final int target;
     private final Duration delay;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-    private DelayProxy(ServerSocket listener, int target, Duration delay) {
+    private volatile int target;
+    private volatile CountDownLatch passable = new CountDownLatch(0);
+
+    private TcpProxy(ServerSocket listener, int target, Duration delay) {
         this.listener = listener;
         this.target = target;
         this.delay = delay;
     }
 
     /** Listens on a free port and forwards to {@code target} after {@code delay}. */
-    static DelayProxy to(int target, Duration delay) throws IOException {
-        DelayProxy proxy = new DelayProxy(new ServerSocket(0, 256, loopback()), target, delay);
+    public static TcpProxy to(int target, Duration delay) throws IOException {
+        TcpProxy proxy = new TcpProxy(new ServerSocket(0, 256, loopback()), target, delay);
         Thread.ofVirtual().start(proxy::accept);
         return proxy;
     }
 
-    int port() {
+    public int port() {
         return listener.getLocalPort();
+    }
+
+    /** Sends new connections to another port. */
+    public void redirect(int port) {
+        target = port;
+    }
+
+    /** Passes nothing, not even the end of a connection, as a network that drops all packets. */
+    public void block() {
+        passable = new CountDownLatch(1);
+    }
+
+    /** Delivers what was held back, as TCP does by sending it again. */
+    public void unblock() {
+        passable.countDown();
     }
 
     @Override
     public void close() throws IOException {
+        unblock();
         listener.close();
         for (Socket socket : open) {
             socket.close();
@@ -79,9 +100,13 @@ final class DelayProxy implements AutoCloseable {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                Thread.sleep(delay);
+                passable.await();
+                if (delay.isPositive()) {
+                    Thread.sleep(delay);
+                }
                 out.write(buffer, 0, read);
             }
+            passable.await();
         } catch (IOException _) {
             // The connection has ended.
         } catch (InterruptedException _) {

@@ -1,0 +1,85 @@
+package com.rechain.dao.perf.bench.suite.vote;
+
+import com.rechain.dao.perf.bench.trial.BallotRequests;
+import com.rechain.dao.perf.bench.trial.BenchSpace;
+import com.rechain.dao.perf.bench.trial.Benchmark;
+import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.MaxRateSearch;
+import com.rechain.dao.perf.bench.trial.MeasuredLoad;
+import com.rechain.dao.perf.bench.trial.Target;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Measures votes with the public log, in turns with the last commit that had none. */
+public final class LogBenchmark implements Benchmark {
+    private static final String COMMIT = "331e93c4";
+    private static final String FOLDER = "DAO_PERF_WITHOUT_LOG";
+    private static final Target HELD = Target.of("rate held", "/s").ratioAtLeast(0.9);
+    private static final Target CPU = Target.of("CPU for a vote at 600/s", "µs");
+    private static final int RATE = 600;
+    private static final double MAX_MILLIS = 250;
+    private static final Duration LOAD_TIME = Duration.ofSeconds(8);
+
+    @Override
+    public BenchmarkDeclaration declaration() {
+        return BenchmarkDeclaration.of(
+                "log",
+                "Votes with signed receipts and the public log.",
+                "the commit " + COMMIT + ", which has neither",
+                "Two platforms without AOT caches, loaded in turns by 100 members on 100 proposals."
+                        + " A rate is held if nothing fails and p99 stays within 250 ms for 4 s.",
+                HELD,
+                CPU);
+    }
+
+    @Override
+    public void measure(Trial trial) throws Exception {
+        String folder = System.getenv(FOLDER);
+        if (folder == null) {
+            trial.figures()
+                    .missing("%s names no checkout of %s that is built".formatted(FOLDER, COMMIT));
+            return;
+        }
+        try (Trial other =
+                new Trial(trial.root(), declaration(), 0, trial.warmUpLimit(), _ -> () -> {})) {
+            Side with = Side.warm(trial, trial.root(), "with the log");
+            Side without = Side.warm(other, Path.of(folder).toAbsolutePath(), "without");
+            trial.rounds(_ -> {
+                MeasuredLoad ours = with.steady();
+                MeasuredLoad theirs = without.steady();
+                if (trial.counts(CPU, ours.result()) && trial.counts(CPU, theirs.result())) {
+                    trial.figures().add(CPU, ours.cpuMicros(), theirs.cpuMicros());
+                }
+                trial.figures()
+                        .add(HELD, with.climb().highestHeld(), without.climb().highestHeld());
+            });
+        }
+    }
+
+    /** One of the two platforms. */
+    private record Side(
+            Trial trial, String name, URI gateway, BallotRequests ballots, MaxRateSearch climb) {
+        static Side warm(Trial trial, Path checkout, String name) {
+            TemporaryPlatform platform = trial.startUntrained(checkout);
+            BenchSpace space = BenchSpace.create(platform.anonymous().trying(10));
+            BallotRequests ballots =
+                    new BallotRequests(space.members(100), space.openProposals(100));
+            URI gateway = platform.gateway();
+            trial.load("warm-up", gateway, RATE / 3.0, LOAD_TIME, ballots::next);
+            trial.warmUp(gateway, RATE, LOAD_TIME, ballots::next);
+            return new Side(
+                    trial,
+                    name,
+                    gateway,
+                    ballots,
+                    new MaxRateSearch(trial, name, gateway, RATE, MAX_MILLIS, ballots::next));
+        }
+
+        MeasuredLoad steady() {
+            return trial.load(name, gateway, RATE, LOAD_TIME, ballots::next);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package com.rechain.dao.perf.chaos;
+
+import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.perf.chaos.fault.Testbed;
+import com.rechain.dao.perf.check.reconcile.DatabaseLedger;
+import com.rechain.dao.perf.check.reconcile.EventLog;
+import com.rechain.dao.perf.check.reconcile.Intent;
+import com.rechain.dao.perf.check.reconcile.IntentComparison;
+import com.rechain.dao.perf.check.reconcile.IntentComparison.Findings;
+import com.rechain.dao.tally.verify.VerifyMain;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks a round once its vote has closed: against the database, the events, the notifications and
+ * the verifier.
+ */
+record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
+    private static final Duration SETTLING = Duration.ofMinutes(3);
+    private static final String TOLD =
+            """
+            SELECT COUNT(*) > 0 AND COUNT(*) = COUNT(DISTINCT account_id) FROM notifications.notification
+            WHERE kind = 'RESULT' AND proposal_id = UNHEX(REPLACE(?, '-', ''))\
+            """;
+    private static final String LOGGED = "SELECT COUNT(*) = 0 FROM voting.log_queue";
+
+    /** What was found of a round. It has passed if there are no problems. */
+    record Verdict(Round round, Findings findings, List<String> problems) {
+        Object[] cells() {
+            Voters voters = round.voters();
+            return new Object[] {
+                round.fault() + " " + round.fault().description(),
+                Integer.toString(voters.operations()),
+                Long.toString(voters.intents().stream().filter(Intent::acknowledged).count()),
+                Integer.toString(findings.lost()),
+                Integer.toString(findings.doubled()),
+                Integer.toString(voters.errors()),
+                round.recovery()
+                        .map(time -> "%.1f s".formatted(time.toMillis() / 1e3))
+                        .orElse("never")
+            };
+        }
+    }
+
+    Verdict of(Round round) throws SQLException, IOException, InterruptedException {
+        List<String> problems = new ArrayList<>(round.voters().problems());
+        if (round.recovery().isEmpty()) {
+            problems.add("requests still failed when the vote closed");
+        }
+        String proposal = round.proposal().toString();
+        Duration limit = Duration.between(Instant.now(), round.endsAt());
+        if (!Await.until(
+                limit.isNegative() ? SETTLING : limit.plus(SETTLING),
+                () -> testbed.holds(TOLD, proposal) && testbed.holds(LOGGED))) {
+            problems.add("the result was not logged, or not told once to each member");
+        }
+        if (plantsLoss) {
+            plantLoss(round);
+        }
+        try (Connection primary = testbed.primary().connect()) {
+            Findings findings =
+                    IntentComparison.of(
+                            proposal,
+                            round.voters().intents(),
+                            new DatabaseLedger(primary),
+                            events.sinceThen(primary));
+            problems.addAll(findings.all().mismatches());
+            problems.addAll(verify(round));
+            return new Verdict(round, findings, problems);
+        }
+    }
+
+    private void plantLoss(Round round) {
+        Intent victim =
+                round.voters().intents().stream()
+                        .filter(Intent::acknowledged)
+                        .findFirst()
+                        .orElseThrow();
+        Testbed.execute(
+                testbed.primary(),
+                "DELETE FROM voting.ballot_revision WHERE reason = '" + victim.key() + "'");
+    }
+
+    /**
+     * What {@code ./dao verify} prints if it objects. The log must continue the one from before the
+     * fault.
+     */
+    private List<String> verify(Round round) throws IOException, InterruptedException {
+        Path checkpoint =
+                Files.writeString(testbed.platform().folder("checkpoint.txt"), round.checkpoint());
+        String page = testbed.platform().gateway().resolve("/p/" + round.proposal()).toString();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        int status =
+                VerifyMain.run(
+                        new String[] {page, "--checkpoint", checkpoint.toString()}, null, out, out);
+        return status == 0
+                ? List.of()
+                : List.of(
+                        "the verifier says:\n" + output.toString(StandardCharsets.UTF_8).indent(4));
+    }
+}

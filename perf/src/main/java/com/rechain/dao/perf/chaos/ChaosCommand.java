@@ -1,0 +1,137 @@
+package com.rechain.dao.perf.chaos;
+
+import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.perf.bench.text.Table;
+import com.rechain.dao.perf.chaos.fault.Fault;
+import com.rechain.dao.perf.chaos.fault.Testbed;
+import com.rechain.dao.perf.check.reconcile.EventLog;
+import com.rechain.dao.perf.cli.CommandLines;
+import com.rechain.dao.perf.cli.PerfCommand;
+import com.rechain.dao.perf.cli.UsageException;
+import com.rechain.dao.perf.platform.Space;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+
+/** {@code ./dao chaos}: exits with 0 if every vote is stored exactly once under every fault. */
+@Command(
+        name = "./dao chaos",
+        description = "Lets people vote while faults hit a platform of its own.")
+public final class ChaosCommand implements PerfCommand {
+    private static final int VOTERS = 40;
+    private static final int MAX_SECONDS = 3_600;
+    private static final int MAX_RATE = 2_000;
+
+    @Option(
+            names = "--fault",
+            paramLabel = "<fault>",
+            split = ",",
+            description = "By default all: ${COMPLETION-CANDIDATES}")
+    private List<Fault> faults = List.of();
+
+    @Option(
+            names = "--seed",
+            paramLabel = "<n>",
+            description = "Chooses ballots, pauses and moments. By default a new one.")
+    private long seed = ThreadLocalRandom.current().nextInt(1_000_000);
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "<s>",
+            description = "How long each fault lasts. By default 15.")
+    private int seconds = 15;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "<n>",
+            description = "The most ballots in a second. By default 50.")
+    private int rate = 50;
+
+    @Option(
+            names = "--plant-loss",
+            description = "Deletes an acknowledged ballot, so the run must fail.")
+    private boolean plantsLoss;
+
+    public static void main(String[] arguments) throws Exception {
+        CommandLines.runAndExit(new ChaosCommand(), arguments);
+    }
+
+    @Override
+    public void validate(ParseResult parsed) {
+        if (seconds < 1 || seconds > MAX_SECONDS || rate < 1 || rate > MAX_RATE) {
+            throw new UsageException(
+                    "--seconds must be 1 to %d, and --rate 1 to %d."
+                            .formatted(MAX_SECONDS, MAX_RATE));
+        }
+    }
+
+    /** In their own order: after the last one, the platform has no replica. */
+    List<Fault> faults() {
+        return faults.isEmpty()
+                ? List.of(Fault.values())
+                : faults.stream().distinct().sorted().toList();
+    }
+
+    @Override
+    public int run(Path root) throws Exception {
+        if (faults().contains(Fault.F14) && !System.getProperty("user.name").equals("root")) {
+            throw new UsageException(
+                    "F14 mounts a small disk, which needs root. Name the other faults with --fault.");
+        }
+        System.out.printf("Seed %d. Starting a platform.%n", seed);
+        try (Testbed testbed = Testbed.start(root)) {
+            EventLog events = EventLog.fromNow(testbed.platform().kafka());
+            List<Round> rounds = rounds(testbed);
+            System.out.println("Waiting for the results.");
+            Audit audit = new Audit(testbed, events, plantsLoss);
+            List<Audit.Verdict> verdicts = new ArrayList<>();
+            for (Round round : rounds) {
+                verdicts.add(audit.of(round));
+            }
+            return report(verdicts);
+        }
+    }
+
+    private List<Round> rounds(Testbed testbed) throws Exception {
+        Space space = Space.create(testbed.platform().anonymous().trying(30), "chaos", "Chaos");
+        List<SignedIn> members = space.members(VOTERS);
+        Round.Plan plan = new Round.Plan(seed, Duration.ofSeconds(seconds), rate);
+        List<Round> rounds = new ArrayList<>();
+        for (Fault fault : faults()) {
+            System.out.printf("%s: %s%n", fault, fault.description());
+            rounds.add(Round.run(fault, plan, testbed, space, members));
+        }
+        return rounds;
+    }
+
+    private int report(List<Audit.Verdict> verdicts) {
+        Table table =
+                new Table(
+                        "fault",
+                        "operations",
+                        "acknowledged",
+                        "lost",
+                        "double",
+                        "errors",
+                        "recovered after");
+        verdicts.forEach(verdict -> table.row(verdict.cells()));
+        System.out.printf("%n%s%n", table);
+        List<String> problems =
+                verdicts.stream()
+                        .flatMap(one ->
+                                one.problems().stream()
+                                        .map(problem -> one.round().fault() + ": " + problem))
+                        .toList();
+        problems.forEach(System.out::println);
+        System.out.println(
+                problems.isEmpty()
+                        ? "OK: every acknowledged vote is stored once, and verifies."
+                        : "FAILED. To repeat it: --seed " + seed);
+        return problems.isEmpty() ? 0 : 1;
+    }
+}

@@ -1,0 +1,64 @@
+package com.rechain.dao.perf.chaos;
+
+import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.perf.chaos.fault.Fault;
+import com.rechain.dao.perf.chaos.fault.Testbed;
+import com.rechain.dao.perf.platform.Space;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.UUID;
+
+/**
+ * One vote under one fault.
+ *
+ * @param checkpoint of the log, from before the fault
+ * @param recovery from the end of the fault to the last failed request; empty if they did not stop
+ *     failing
+ */
+record Round(
+        Fault fault,
+        UUID proposal,
+        Instant endsAt,
+        Voters voters,
+        String checkpoint,
+        Optional<Duration> recovery) {
+    private static final Duration WARM_UP = Duration.ofSeconds(30);
+
+    /** What all rounds of a run share. */
+    record Plan(long seed, Duration length, int rate) {}
+
+    static Round run(Fault fault, Plan plan, Testbed testbed, Space space, List<SignedIn> members)
+            throws Exception {
+        SplittableRandom random = new SplittableRandom(plan.seed() * 100 + fault.ordinal());
+        ApiClient anonymous = testbed.platform().anonymous();
+        try (AutoCloseable _ = fault.prepare(testbed)) {
+            Instant endsAt =
+                    Instant.now()
+                            .truncatedTo(ChronoUnit.SECONDS)
+                            .plus(WARM_UP)
+                            .plus(plan.length())
+                            .plus(fault.patience());
+            UUID proposal =
+                    space.openProposals(
+                                    1,
+                                    _ -> space.owner(),
+                                    _ -> space.draft("A vote under " + fault, endsAt.toString()))
+                            .getFirst();
+            try (Voters voters = new Voters(anonymous, proposal, plan.rate())) {
+                voters.start(members, random);
+                voters.awaitCalm(Instant.now().plus(WARM_UP));
+                String checkpoint = anonymous.trying(30).get("/log/checkpoint").orFail().body();
+                Thread.sleep(random.nextInt(1_000));
+                voters.countErrorsFromNow();
+                fault.strike(testbed, plan.length(), random.split());
+                Optional<Duration> recovery = voters.awaitCalm(endsAt);
+                return new Round(fault, proposal, endsAt, voters, checkpoint, recovery);
+            }
+        }
+    }
+}
