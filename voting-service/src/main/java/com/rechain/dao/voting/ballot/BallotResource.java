@@ -13,6 +13,8 @@ import io.quarkus.security.Authenticated;
 import io.quarkus.virtual.threads.VirtualThreads;
 import io.smallrye.common.annotation.NonBlocking;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -129,6 +132,9 @@ public class BallotResource {
             BallotRequest request) {
         Caller voter = caller.require();
         UUID voterId = voter.userId();
+        // Signing a receipt on the writer's thread would delay its next batch.
+        Context context = Vertx.currentContext();
+        Executor eventLoop = task -> context.runOnContext(_ -> task.run());
         return box(proposalId, voterId)
                 .thenCompose(box ->
                         box.isPresent()
@@ -138,7 +144,7 @@ public class BallotResource {
                                                 request,
                                                 key,
                                                 voter.hasBallotLink())
-                                        .thenApply(this::response)
+                                        .thenApplyAsync(this::response, eventLoop)
                                 : CompletableFuture.completedStage(BoxResponses.noProposal()))
                 // A copy, which is canceled if the client disconnects; the ballot is still written.
                 .toCompletableFuture();

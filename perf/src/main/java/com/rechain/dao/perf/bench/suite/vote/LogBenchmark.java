@@ -49,12 +49,13 @@ public final class LogBenchmark implements Benchmark {
             Side without = Side.warm(other, Path.of(folder).toAbsolutePath(), "without");
             trial.rounds(_ -> {
                 MeasuredLoad ours = with.steady();
+                double held = with.climb().highestHeld();
+                // Each climbs after its own load, so that neither pays for the other's backlog.
                 MeasuredLoad theirs = without.steady();
                 if (trial.counts(CPU, ours.result()) && trial.counts(CPU, theirs.result())) {
                     trial.figures().add(CPU, ours.cpuMicros(), theirs.cpuMicros());
                 }
-                trial.figures()
-                        .add(HELD, with.climb().highestHeld(), without.climb().highestHeld());
+                trial.figures().add(HELD, held, without.climb().highestHeld());
             });
         }
     }
