@@ -92,6 +92,7 @@
         <embedded-redis.version>1.4.3</embedded-redis.version>
         <jedis.version>7.5.3</jedis.version>
         <json-canonicalization.version>1.1</json-canonicalization.version>
+        <curve25519.version>0.1.0</curve25519.version>
         <icu4j.version>79.1</icu4j.version>
         <uuid-generator.version>5.1.0</uuid-generator.version>
         <argon2.version>2.12</argon2.version>
@@ -234,6 +235,11 @@
                 <groupId>io.github.erdtman</groupId>
                 <artifactId>java-json-canonicalization</artifactId>
                 <version>${json-canonicalization.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>cafe.cryptography</groupId>
+                <artifactId>curve25519-elisabeth</artifactId>
+                <version>${curve25519.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.ibm.icu</groupId>

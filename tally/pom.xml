@@ -26,6 +26,10 @@
             <groupId>io.github.erdtman</groupId>
             <artifactId>java-json-canonicalization</artifactId>
         </dependency>
+        <dependency>
+            <groupId>cafe.cryptography</groupId>
+            <artifactId>curve25519-elisabeth</artifactId>
+        </dependency>
 
         <dependency>
             <groupId>org.junit.jupiter</groupId>

@@ -16,6 +16,18 @@ public final class OptionTally implements Tally {
         Arrays.fill(this.options, Count.ZERO);
     }
 
+    /**
+     * A tally with these weights. Sums do not say how many ballots each option has, so the first
+     * gets all.
+     */
+    public static OptionTally of(Sums sums) {
+        OptionTally tally = new OptionTally(sums.options().size());
+        Arrays.setAll(
+                tally.options,
+                i -> new Count(sums.options().get(i), i == 0 ? sums.cast().ballots() : 0));
+        return tally;
+    }
+
     @Override
     public void add(Choice choice, Count count) {
         if (!(choice instanceof Choice.Option(int option))) {

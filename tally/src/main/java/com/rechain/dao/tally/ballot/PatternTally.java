@@ -53,6 +53,11 @@ public final class PatternTally implements Tally {
         patterns.forEach((choice, count) -> action.accept(choice, count.weight()));
     }
 
+    /** The weight of the ballots with exactly this choice. */
+    public BigInteger weightOf(Choice choice) {
+        return patterns.getOrDefault(choice, Count.ZERO).weight();
+    }
+
     @Override
     public Map<String, Count> counters() {
         Map<String, Count> counters = new TreeMap<>();

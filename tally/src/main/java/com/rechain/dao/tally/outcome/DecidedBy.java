@@ -58,6 +58,9 @@ public enum DecidedBy {
         if (drawn > 0 && result.at("/winners/0").asInt() == drawn) {
             return DRAW;
         }
+        if (result.has("election")) {
+            return SEATS;
+        }
         return switch (system(result)) {
             case BASIC -> APPROVAL;
             case OPTIMISTIC -> NO_OBJECTION;
@@ -107,7 +110,7 @@ public enum DecidedBy {
         if (!hasSupport(result)) {
             return NO_SUPPORT;
         }
-        if (!holds(result.path("approval"))) {
+        if (result.has("election") || !holds(result.path("approval"))) {
             return APPROVAL;
         }
         return holds(result.path("minimumApproval")) ? DEFAULT_OPTION : MINIMUM_APPROVAL;

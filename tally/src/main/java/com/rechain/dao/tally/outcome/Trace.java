@@ -74,6 +74,18 @@ public sealed interface Trace {
      */
     record Inactive(Rational exhausted, Rational overvoted, Rational repeated, Rational skipped) {}
 
+    /**
+     * An election that fills seats by approval.
+     *
+     * @param blank the weight of the blank ballots
+     * @param tooFew the candidates who have no vote, or miss a threshold of the rules
+     */
+    record Election(int seats, BigInteger blank, List<Integer> tooFew) implements Trace {
+        public Election {
+            tooFew = List.copyOf(tooFew);
+        }
+    }
+
     /** Options in the order in which they were offered the budget. */
     record Spending(List<Offer> offers) implements Trace {
         public Spending {

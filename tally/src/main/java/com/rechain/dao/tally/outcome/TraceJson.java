@@ -32,6 +32,13 @@ final class TraceJson {
                             array.addObject().put("choice", option).put("by", why.name()));
                 }
             }
+            case Trace.Election(int seats, var blank, var tooFew) ->
+                    tooFew.forEach(
+                            target.putObject("election")
+                                            .put("seats", seats)
+                                            .put("blank", blank.toString())
+                                            .putArray("tooFew")
+                                    ::add);
             case Trace.Spending(var offers) -> {
                 ArrayNode array = target.putArray("spending");
                 offers.forEach(offer -> write(offer, array.addObject()));

@@ -12,7 +12,10 @@ public enum ArchiveFile {
     RECORDS("records.jsonl"),
     ELECTORATE("electorate.jsonl"),
     FLOWS("flows.jsonl"),
-    BALLOTS("ballots.jsonl");
+    BALLOTS("ballots.jsonl"),
+    /** Only of a secret vote, like the next. */
+    CREDENTIALS("credentials.txt"),
+    PUBLIC_DATA("election.bel");
 
     /** The field {@code format} of {@link #VOTE}. */
     public static final int FORMAT = 1;

@@ -1,5 +1,6 @@
 package com.rechain.dao.tally.record;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.outcome.Decision;
@@ -32,7 +33,15 @@ public record CertifiedResult(
 
     /** The canonical result. The same rules, electorate and ballots always give the same bytes. */
     public String document(Eligible eligible, @Nullable String electorateRoot, Decision decision) {
-        ObjectNode document = ResultJson.of(rules, choices, eligible, decision);
+        return framed(ResultJson.of(rules, choices, eligible, decision), electorateRoot);
+    }
+
+    /** What the result of a secret vote will say besides its count, while that is encrypted. */
+    public String withoutCount(@Nullable String electorateRoot) {
+        return framed(JsonNodeFactory.instance.objectNode(), electorateRoot);
+    }
+
+    private String framed(ObjectNode document, @Nullable String electorateRoot) {
         document.put("proposalId", proposalId.toString());
         document.put("spaceId", spaceId.toString());
         document.put("startsAt", startsAt.toString());

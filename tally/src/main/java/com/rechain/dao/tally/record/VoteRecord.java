@@ -19,7 +19,9 @@ public final class VoteRecord {
         INVITEE_ADMITTED,
         END_MOVED,
         CANCELED,
-        RESULT
+        RESULT,
+        SECRET_SETUP,
+        SECRET_TALLY
     }
 
     private final Kind kind;

@@ -95,6 +95,17 @@ public sealed interface Method {
     record Approving(boolean none) implements Method {}
 
     /**
+     * Approval that fills seats: tick up to some candidates, and those with the most votes are
+     * elected.
+     *
+     * @param none whether a ballot can be blank
+     * @param mostApprovals how many candidates a ballot can name
+     * @param shuffled whether each voter sees the candidates in another order
+     */
+    record Electing(boolean none, int mostApprovals, int seats, boolean shuffled)
+            implements Method {}
+
+    /**
      * Quadratic.
      *
      * @param normalised whether scores are scaled so that they add up to the weight cast

@@ -24,6 +24,11 @@ final class MethodJson {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         switch (method) {
             case Approving(boolean none) -> json.put("none", none);
+            case Method.Electing e ->
+                    json.put("none", e.none())
+                            .put("mostApprovals", Integer.toString(e.mostApprovals()))
+                            .put("seats", Integer.toString(e.seats()))
+                            .put("shuffled", e.shuffled());
             case Roots(boolean normalised) -> json.put("normalised", normalised);
             case Scoring(long most) -> json.put("most", Long.toString(most));
             case Positions p ->

@@ -23,7 +23,10 @@ final class MethodReader {
     static Optional<Method> read(SystemName system, ObjectReader reader) {
         return switch (system) {
             case BASIC, OPTIMISTIC, SINGLE_CHOICE, WEIGHTED -> Optional.empty();
-            case APPROVAL -> reader.only("none").flag("none").map(Approving::new);
+            case APPROVAL ->
+                    reader.has("seats")
+                            ? electing(reader)
+                            : reader.only("none").flag("none").map(Approving::new);
             case QUADRATIC -> reader.only("normalised").flag("normalised").map(Roots::new);
             case SCORE -> reader.only("most").whole("most", 1, Scoring.LIMIT).map(Scoring::new);
             case BORDA -> RankingReader.positions(reader);
@@ -33,6 +36,25 @@ final class MethodReader {
             case COPELAND -> RankingReader.duels(reader);
             case SCHULZE -> RankingReader.paths(reader);
         };
+    }
+
+    private static Optional<Method> electing(ObjectReader reader) {
+        reader.only("none", "mostApprovals", "seats", "shuffled");
+        Optional<Boolean> none = reader.flag("none");
+        Optional<Long> seats = reader.whole("seats", 1, MAX_APPROVALS);
+        Optional<Long> most =
+                reader.has("mostApprovals")
+                        ? reader.whole("mostApprovals", 1, MAX_APPROVALS)
+                        : seats;
+        boolean shuffled = reader.has("shuffled") && reader.flag("shuffled").orElse(false);
+        return complete(
+                reader,
+                () ->
+                        new Method.Electing(
+                                none.get(),
+                                most.get().intValue(),
+                                seats.get().intValue(),
+                                shuffled));
     }
 
     private static Optional<Method> budget(ObjectReader reader) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param survey whether the vote only asks and decides nothing
  * @param inviteesEligible whether people with an open personal invitation at the start are part of
  *     the electorate
+ * @param secret how ballots are encrypted; null if they are not secret
  */
 public record Provisions(
         @Nullable VetoRule veto,
@@ -25,11 +26,34 @@ public record Provisions(
         EndingRule ending,
         DelegationRule delegation,
         boolean survey,
-        boolean inviteesEligible) {
+        boolean inviteesEligible,
+        @Nullable SecretProtocol secret) {
 
     /** The default values. */
     public static final Provisions USUAL =
             new Provisions(null, null, null, 0, EndingRule.FIXED, DelegationRule.DIRECT, false);
+
+    /** Provisions of a vote that is not secret. */
+    public Provisions(
+            @Nullable VetoRule veto,
+            @Nullable DefaultOption defaultOption,
+            @Nullable String tieSeed,
+            long finalMinutes,
+            EndingRule ending,
+            DelegationRule delegation,
+            boolean survey,
+            boolean inviteesEligible) {
+        this(
+                veto,
+                defaultOption,
+                tieSeed,
+                finalMinutes,
+                ending,
+                delegation,
+                survey,
+                inviteesEligible,
+                null);
+    }
 
     /** Provisions under which only members are eligible. */
     public Provisions(
@@ -67,6 +91,9 @@ public record Provisions(
         }
         if (inviteesEligible) {
             target.put("inviteesEligible", true);
+        }
+        if (secret != null) {
+            target.put("secret", secret.code());
         }
     }
 }

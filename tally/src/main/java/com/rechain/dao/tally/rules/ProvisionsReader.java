@@ -26,7 +26,10 @@ final class ProvisionsReader {
                 Optional.ofNullable(part("delegation", DelegationRule::read))
                         .orElse(DelegationRule.DIRECT),
                 flag("survey"),
-                flag("inviteesEligible"));
+                flag("inviteesEligible"),
+                reader.has("secret")
+                        ? reader.coded("secret", SecretProtocol.class).orElse(null)
+                        : null);
     }
 
     private boolean flag(String field) {

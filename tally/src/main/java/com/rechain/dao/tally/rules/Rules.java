@@ -179,6 +179,9 @@ public record Rules(
 
     private static ObjectNode complete(Rules base, ObjectNode given) {
         ObjectNode complete = base.toJson().put("edition", Edition.CURRENT.code());
+        if (given.has("secret")) {
+            complete.put("visibility", Visibility.HIDDEN_UNTIL_CLOSE.code());
+        }
         complete.setAll(given);
         complete.remove("preset");
         if (base.toJson().get("method") instanceof ObjectNode usual
@@ -233,6 +236,11 @@ public record Rules(
     /** Whether people with an open personal invitation at the start are part of the electorate. */
     public boolean inviteesEligible() {
         return provisions.inviteesEligible();
+    }
+
+    /** Whether ballots are encrypted, and only their totals are decrypted. */
+    public boolean isSecret() {
+        return provisions.secret() != null;
     }
 
     /** Whether the quorum counts voters whose weight a delegate has cast. */

@@ -29,9 +29,11 @@ final class RulesConsistency {
 
     private final ObjectReader reader;
     private final SystemName system;
+    private final boolean fillsSeats;
 
-    RulesConsistency(ObjectReader reader, SystemName system) {
+    RulesConsistency(ObjectReader reader, SystemName system, boolean fillsSeats) {
         this.reader = reader;
+        this.fillsSeats = fillsSeats;
         this.system = system;
     }
 
@@ -55,7 +57,7 @@ final class RulesConsistency {
         if (reader.has("minimumApproval") && !SCORED_BY_WEIGHT.contains(system)) {
             refuseApproval("minimumApproval");
         }
-        if (system != SystemName.OPTIMISTIC) {
+        if (system != SystemName.OPTIMISTIC && !fillsSeats) {
             approval.map(ApprovalRule::base)
                     .filter(base -> base == ApprovalBase.FOR_AGAINST)
                     .ifPresent(base -> refuseBase("approval.base", base, "CAST or ELIGIBLE"));
@@ -85,7 +87,7 @@ final class RulesConsistency {
 
     private void checkDefaultOption(Provisions provisions) {
         DefaultOption option = provisions.defaultOption();
-        if (option != null && WITHOUT_ONE_WINNER.contains(system)) {
+        if (option != null && (fillsSeats || WITHOUT_ONE_WINNER.contains(system))) {
             reader.fault(
                     "defaultOption",
                     "default-of-system",

@@ -32,6 +32,7 @@ final class RulesReader {
                 "delegation",
                 "survey",
                 "inviteesEligible",
+                "secret",
                 "edition");
         Optional<SystemName> system = reader.coded("system", SystemName.class);
         Optional<Method> method = system.flatMap(this::method);
@@ -53,8 +54,11 @@ final class RulesReader {
                         ? reader.coded("edition", Edition.class).orElse(Edition.CURRENT)
                         : Edition.FIRST;
         system.ifPresent(name ->
-                new RulesConsistency(reader, name)
+                new RulesConsistency(reader, name, method.orElse(null) instanceof Method.Electing)
                         .check(quorum, approval, changeOfVote, provisions));
+        if (provisions.secret() != null) {
+            new SecretConsistency(reader).check(system, quorum, visibility, provisions.ending());
+        }
         if (!reader.faults().isEmpty()) {
             return new Parsed.Refused<>(reader.faults());
         }

@@ -4,24 +4,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.ballot.PatternTally;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
-import com.rechain.dao.tally.exact.Rational;
+import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
-import java.util.List;
 import java.util.TreeSet;
 
 /**
  * A ballot names any number of options, and each of them gets the full weight: score_i = Σ w_v [i ∈
  * choice_v] (Brams and Fishburn 1978). So the scores can add up to more than the weight cast.
  * Shares are taken of the weight cast. An empty ballot is refused, unless the rules allow it; then
- * it counts in the turnout.
+ * it counts in the turnout. With seats in the rules, it is a {@link SeatElection}.
  */
-public record Approval() implements VotingSystem {
+public record Approval() implements VotingSystem, SummedSystem {
 
     @Override
     public SystemName name() {
@@ -30,7 +30,21 @@ public record Approval() implements VotingSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        return check(choice, options, ((Method.Approving) VotingSystem.method(rules)).none());
+        return rules.method() instanceof Method.Electing election
+                ? atMost(election.mostApprovals(), check(choice, options, election.none()))
+                : check(choice, options, ((Method.Approving) VotingSystem.method(rules)).none());
+    }
+
+    /** Refuses a ballot with more than {@code most} options; 0 allows any number. */
+    static BallotCheck atMost(int most, BallotCheck check) {
+        return most > 0
+                        && check instanceof BallotCheck.Valid(Choice.Approved(var approved))
+                        && approved.size() > most
+                ? BallotCheck.invalid(
+                        "choice",
+                        "approvals",
+                        "At most %d options may be approved.".formatted(most))
+                : check;
     }
 
     /**
@@ -62,16 +76,34 @@ public record Approval() implements VotingSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
-        List<Rational> scores = sums((PatternTally) tally, options).scores();
-        return SingleWinnerDecision.decide(scores, tally.total(), rules, eligible, Trace.NONE);
+    public Parsed<Integer> checkOptions(int options, Rules rules) {
+        return rules.method() instanceof Method.Electing election && election.seats() > options
+                ? Parsed.refused(
+                        "rules.method.seats",
+                        "seats-of-options",
+                        "There are %d seats and only %d candidates."
+                                .formatted(election.seats(), options))
+                : VotingSystem.super.checkOptions(options, rules);
     }
 
-    /** The weight that approves of each option. */
-    static OptionSums sums(PatternTally tally, int options) {
+    @Override
+    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+        return decide(sums((PatternTally) tally, options), rules, eligible);
+    }
+
+    @Override
+    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+        return rules.method() instanceof Method.Electing election
+                ? new SeatElection(election.seats(), sums, rules, eligible).decide()
+                : SingleWinnerDecision.decide(
+                        sums.scores(), sums.cast(), rules, eligible, Trace.NONE);
+    }
+
+    /** The weight that approves of each option, and of none. */
+    static Sums sums(PatternTally tally, int options) {
         OptionSums sums = new OptionSums(options);
         tally.forEachWeight((choice, weight) ->
                 ((Choice.Approved) choice).options().forEach(option -> sums.add(option, weight)));
-        return sums;
+        return sums.of(tally.total(), tally.weightOf(new Choice.Approved(new TreeSet<>())));
     }
 }

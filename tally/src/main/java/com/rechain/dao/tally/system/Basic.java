@@ -10,6 +10,7 @@ import static com.rechain.dao.tally.outcome.Verdict.VETOED;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.OptionTally;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.json.Parsed;
@@ -38,7 +39,7 @@ import java.util.Optional;
  * Equal weight for and against is a tie only if a little more in favour would have been enough. If
  * two thirds are required, it is a defeat.
  */
-public record Basic() implements VotingSystem {
+public record Basic() implements VotingSystem, SummedSystem {
 
     public static final int FOR = 1;
     public static final int AGAINST = 2;
@@ -87,6 +88,11 @@ public record Basic() implements VotingSystem {
     public Optional<EarlyEnd> endsEarly(Tally tally, int options, Rules rules, Eligible eligible) {
         Measures now = Measures.ofBasic((OptionTally) tally, eligible);
         return EarlyDecision.ofBasic(rules, now, decide(tally, options, rules, eligible).verdict());
+    }
+
+    @Override
+    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+        return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
     }
 
     @Override

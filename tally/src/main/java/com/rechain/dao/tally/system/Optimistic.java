@@ -3,6 +3,7 @@ package com.rechain.dao.tally.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.OptionTally;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.json.Parsed;
@@ -23,7 +24,7 @@ import java.util.Optional;
  * its quorum is always AGAINST: the quorum says how much an objection needs, as in Agora's
  * optimistic votes and Snapshot's "rejection". Without any ballot the proposal passes.
  */
-public record Optimistic() implements VotingSystem {
+public record Optimistic() implements VotingSystem, SummedSystem {
 
     private static final Basic BALLOTS = new Basic();
 
@@ -55,6 +56,11 @@ public record Optimistic() implements VotingSystem {
     @Override
     public Optional<EarlyEnd> endsEarly(Tally tally, int options, Rules rules, Eligible eligible) {
         return EarlyDecision.ofObjection(rules, Measures.ofBasic((OptionTally) tally, eligible));
+    }
+
+    @Override
+    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+        return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
     }
 
     @Override

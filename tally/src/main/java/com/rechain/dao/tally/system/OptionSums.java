@@ -1,5 +1,7 @@
 package com.rechain.dao.tally.system;
 
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.exact.Rational;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -22,6 +24,10 @@ final class OptionSums {
     /** Adds {@code weight}, multiplied by {@code times}. */
     void add(int option, BigInteger weight, long times) {
         add(option, weight.multiply(BigInteger.valueOf(times)));
+    }
+
+    Sums of(Count cast, BigInteger blank) {
+        return new Sums(List.of(sums), blank, cast);
     }
 
     List<Rational> scores() {

@@ -2,8 +2,8 @@ package com.rechain.dao.tally.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
-import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.ballot.PatternTally;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Decision;
@@ -18,7 +18,7 @@ import com.rechain.dao.tally.rules.SystemName;
  * first, then the next, as long as the money lasts. Options below the thresholds of the rules are
  * not funded. The score of an option is the weight that approves of it.
  */
-public record ParticipatoryBudget() implements VotingSystem {
+public record ParticipatoryBudget() implements VotingSystem, SummedSystem {
 
     @Override
     public SystemName name() {
@@ -27,16 +27,8 @@ public record ParticipatoryBudget() implements VotingSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        BallotCheck check = Approval.check(choice, options, false);
-        int most = method(rules).mostApprovals();
-        return most > 0
-                        && check instanceof BallotCheck.Valid(Choice.Approved(var approved))
-                        && approved.size() > most
-                ? BallotCheck.invalid(
-                        "choice",
-                        "approvals",
-                        "At most %d options may be approved.".formatted(most))
-                : check;
+        return Approval.atMost(
+                method(rules).mostApprovals(), Approval.check(choice, options, false));
     }
 
     @Override
@@ -52,13 +44,17 @@ public record ParticipatoryBudget() implements VotingSystem {
 
     @Override
     public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
-        OptionSums sums = Approval.sums((PatternTally) tally, options);
-        BudgetCount count = new BudgetCount(method(rules), rules, tally.total(), eligible);
+        return decide(Approval.sums((PatternTally) tally, options), rules, eligible);
+    }
+
+    @Override
+    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+        BudgetCount count = new BudgetCount(method(rules), rules, sums.cast(), eligible);
         count.spend(sums.scores());
         return MultiWinnerDecision.decide(
                 sums.scores(),
                 MultiWinnerDecision.Chosen.of(count.funded()),
-                tally.total(),
+                sums.cast(),
                 rules,
                 eligible,
                 count.trace());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.ballot.PatternTally;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligible;
@@ -11,12 +12,13 @@ import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
+import java.math.BigInteger;
 
 /**
  * Points from 0 to the rules' most for each option: score_i = Σ w_v · points_vi (range voting).
  * Options that a ballot does not name get nothing.
  */
-public record Score() implements VotingSystem {
+public record Score() implements VotingSystem, SummedSystem {
 
     @Override
     public SystemName name() {
@@ -37,7 +39,11 @@ public record Score() implements VotingSystem {
                         ((Choice.Points) choice)
                                 .points()
                                 .forEach((option, points) -> sums.add(option, weight, points)));
-        return SingleWinnerDecision.decide(
-                sums.scores(), tally.total(), rules, eligible, Trace.NONE);
+        return decide(sums.of(tally.total(), BigInteger.ZERO), rules, eligible);
+    }
+
+    @Override
+    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+        return SingleWinnerDecision.decide(sums.scores(), sums.cast(), rules, eligible, Trace.NONE);
     }
 }

@@ -3,6 +3,7 @@ package com.rechain.dao.tally.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.OptionTally;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Decision;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * wins. Invalid ballots are refused, unlike at Snapshot, so the scores always add up to the weight
  * cast.
  */
-public record SingleChoice() implements VotingSystem {
+public record SingleChoice() implements VotingSystem, SummedSystem {
 
     @Override
     public SystemName name() {
@@ -45,6 +46,11 @@ public record SingleChoice() implements VotingSystem {
                         .map(Rational::of)
                         .toList();
         return EarlyDecision.ofLeader(rules, counted.total(), best.get(0), best.get(1), eligible);
+    }
+
+    @Override
+    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+        return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
     }
 
     @Override

@@ -13,6 +13,7 @@ import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.rules.DefaultOption;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.tally.rules.SystemName;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,6 +74,13 @@ public sealed interface VotingSystem
         if (options < 2 || options > mostOptions()) {
             return Parsed.refused(
                     "choices", "options", "2 to %d options are expected.".formatted(mostOptions()));
+        }
+        if (rules.isSecret() && SecretLimits.answers(rules, options) > SecretLimits.ANSWERS) {
+            return Parsed.refused(
+                    "choices",
+                    "secret-size",
+                    "A secret ballot can have at most %d answers, and this one has %d. With scores, each number of points for each option is one."
+                            .formatted(SecretLimits.ANSWERS, SecretLimits.answers(rules, options)));
         }
         DefaultOption none = rules.provisions().defaultOption();
         return none == null || none.isWithin(options)

@@ -3,10 +3,12 @@ package com.rechain.dao.tally.verify;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -19,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Downloads archives and tiles from a platform. */
+/** Calls a platform for the commands. */
 final class PlatformClient {
     private static final Pattern SITE = Pattern.compile("https?://[^/?#\\s]+");
     private static final Pattern ID =
@@ -29,6 +31,10 @@ final class PlatformClient {
     private static final int MAX_ATTEMPTS = 10;
     private static final int MAX_WAIT_SECONDS = 60;
     private static final int MAX_SMALL_BODY = 1 << 16;
+    private static final int MAX_JSON = 1 << 20;
+
+    static final String ARCHIVE = "archive";
+    static final String ENCRYPTED_ARCHIVE = "encrypted-archive";
 
     private final String site;
 
@@ -64,10 +70,12 @@ final class PlatformClient {
     /**
      * @param since the size of an earlier checkpoint, or 0
      */
-    void downloadArchive(UUID proposalId, long since, @Nullable String token, Path file)
+    void downloadArchive(
+            UUID proposalId, String export, long since, @Nullable String token, Path file)
             throws CannotVerifyException, InterruptedException {
-        String path = "/api/v1/proposals/" + proposalId + "/ballots/export/archive?since=" + since;
-        try (InputStream body = open(path, token)) {
+        String path =
+                "/api/v1/proposals/" + proposalId + "/ballots/export/" + export + "?since=" + since;
+        try (InputStream body = open(path, token, null)) {
             Files.copy(body, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw failed(path, e);
@@ -76,19 +84,39 @@ final class PlatformClient {
 
     /** A checkpoint or a tile. */
     byte[] readLog(String name) throws CannotVerifyException, InterruptedException {
-        try (InputStream body = open("/log/" + name, null)) {
+        try (InputStream body = open("/log/" + name, null, null)) {
             return body.readNBytes(MAX_SMALL_BODY);
         } catch (IOException e) {
             throw failed("/log/" + name, e);
         }
     }
 
-    private InputStream open(String path, @Nullable String token)
+    /**
+     * Reads JSON below a proposal; with {@code sent}, it puts that first. Repeating it does no
+     * harm.
+     */
+    JsonNode call(UUID proposalId, String below, String token, @Nullable JsonNode sent)
+            throws CannotVerifyException, InterruptedException {
+        String path = "/api/v1/proposals/" + proposalId + below;
+        try (InputStream body = open(path, token, sent)) {
+            return StrictJson.parse(body.readNBytes(MAX_JSON))
+                            instanceof Parsed.Accepted<JsonNode>(JsonNode json)
+                    ? json
+                    : JsonNodeFactory.instance.objectNode();
+        } catch (IOException e) {
+            throw new CannotVerifyException("Failed to call " + site + path + ": " + why(e));
+        }
+    }
+
+    private InputStream open(String path, @Nullable String token, @Nullable JsonNode sent)
             throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             HttpURLConnection request = request(path, token);
+            if (sent != null) {
+                put(request, sent);
+            }
             int status = request.getResponseCode();
-            if (status == HttpURLConnection.HTTP_OK) {
+            if (status / 100 == 2) {
                 return request.getInputStream();
             }
             String detail = detail(request);
@@ -121,6 +149,15 @@ final class PlatformClient {
         return request;
     }
 
+    private static void put(HttpURLConnection request, JsonNode sent) throws IOException {
+        request.setRequestMethod("PUT");
+        request.setRequestProperty("Content-Type", "application/json");
+        request.setDoOutput(true);
+        try (OutputStream body = request.getOutputStream()) {
+            body.write(sent.toString().getBytes(UTF_8));
+        }
+    }
+
     private static String detail(HttpURLConnection request) throws IOException {
         try (InputStream body = request.getErrorStream()) {
             String text = body == null ? "" : new String(body.readNBytes(MAX_SMALL_BODY), UTF_8);
@@ -131,10 +168,10 @@ final class PlatformClient {
     }
 
     private CannotVerifyException failed(String path, IOException cause) {
-        String why =
-                cause instanceof UnknownHostException
-                        ? "the host is not known"
-                        : cause.getMessage();
-        return new CannotVerifyException("Failed to download " + site + path + ": " + why);
+        return new CannotVerifyException("Failed to download " + site + path + ": " + why(cause));
+    }
+
+    private static @Nullable String why(IOException cause) {
+        return cause instanceof UnknownHostException ? "the host is not known" : cause.getMessage();
     }
 }

@@ -1,6 +1,7 @@
 package com.rechain.dao.tally.verify;
 
 import com.rechain.dao.tally.note.SignedNote;
+import com.rechain.dao.tally.secret.archive.PublicData;
 import com.rechain.dao.tally.verify.check.Archive;
 import com.rechain.dao.tally.verify.check.BallotsCheck;
 import com.rechain.dao.tally.verify.check.CheckpointCheck;
@@ -8,8 +9,10 @@ import com.rechain.dao.tally.verify.check.ElectorateCheck;
 import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.check.OwnReceipt;
 import com.rechain.dao.tally.verify.check.RecordCheck;
+import com.rechain.dao.tally.verify.check.SecretCheck;
 import com.rechain.dao.tally.verify.check.ShownVote;
 import com.rechain.dao.tally.verify.check.VoteEntries;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +27,18 @@ final class Verification {
     }
 
     /**
-     * Returns whether the log has the vote from its beginning.
+     * What an archive is, besides its discrepancies.
      *
+     * @param isLogged whether the log has the vote from its beginning
+     * @param secret the checked public data of a secret vote
+     */
+    record Checked(boolean isLogged, boolean hasResult, Optional<PublicData> secret) {}
+
+    /**
      * @param asked the proposal that the archive was downloaded for
      * @param platform where the whole log is searched
      */
-    boolean run(Archive archive, @Nullable UUID asked, @Nullable PlatformClient platform)
+    Checked run(Archive archive, @Nullable UUID asked, @Nullable PlatformClient platform)
             throws CannotVerifyException, InterruptedException {
         ShownVote vote = ShownVote.read(archive);
         findings.note("%s (%s)", vote.title(), vote.id());
@@ -43,7 +52,12 @@ final class Verification {
         findings.progress("Checking the electorate");
         ElectorateCheck electorate = ElectorateCheck.run(archive, vote, records, findings);
         findings.progress("Checking and counting the ballots");
-        BallotsCheck ballots = new BallotsCheck(vote, entries, records, electorate, findings);
+        SecretCheck secret =
+                vote.frame().rules().isSecret()
+                        ? SecretCheck.run(archive, vote, records, findings)
+                        : null;
+        BallotsCheck ballots =
+                new BallotsCheck(vote, entries, records, electorate, secret, findings);
         ballots.run(archive, options.receipts().stream().map(OwnReceipt::hash).toList());
         ballots.recount();
         options.receipts()
@@ -56,7 +70,10 @@ final class Verification {
             findings.note(
                     "The public log was not searched for entries that the archive leaves out: --log does that.");
         }
-        return records.isLogged();
+        return new Checked(
+                records.isLogged(),
+                vote.hasResult(),
+                Optional.ofNullable(secret).flatMap(SecretCheck::data));
     }
 
     private CheckpointCheck checkpoint(Archive archive) {

@@ -1,10 +1,13 @@
 package com.rechain.dao.tally.verify;
 
 import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.secret.archive.PublicData;
 import com.rechain.dao.tally.verify.check.Archive;
 import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.check.SecretCheck;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,8 +46,12 @@ public final class VerifyMain {
         }
         Findings findings = new Findings(out, err);
         try {
-            boolean isLogged = verify(VerifyOptions.parse(arguments), token, findings);
-            return verdict(findings.discrepancies(), isLogged, out);
+            Verification.Checked checked =
+                    verify(VerifyOptions.parse(arguments), PlatformClient.ARCHIVE, token, findings);
+            if (checked.hasResult()) {
+                return verdict(findings.discrepancies(), checked.isLogged(), out);
+            }
+            err.println("This vote has no result yet: its totals are still encrypted.");
         } catch (CannotVerifyException e) {
             err.println(e.getMessage());
         } catch (Archive.UnreadableException e) {
@@ -57,7 +64,11 @@ public final class VerifyMain {
                 : CANNOT_CHECK;
     }
 
-    private static boolean verify(VerifyOptions options, @Nullable String token, Findings findings)
+    /**
+     * @param export which archive is downloaded from an address
+     */
+    static Verification.Checked verify(
+            VerifyOptions options, String export, @Nullable String token, Findings findings)
             throws CannotVerifyException, IOException, InterruptedException {
         String source = options.source();
         String log = options.log();
@@ -75,7 +86,7 @@ public final class VerifyMain {
         Path file = Files.createTempFile("vote-", ".zip");
         try {
             findings.progress("Downloading the archive");
-            platform.downloadArchive(proposalId, since, token, file);
+            platform.downloadArchive(proposalId, export, since, token, file);
             return verify(
                     file, options, proposalId, searched == null ? platform : searched, findings);
         } finally {
@@ -83,7 +94,7 @@ public final class VerifyMain {
         }
     }
 
-    private static boolean verify(
+    private static Verification.Checked verify(
             Path file,
             VerifyOptions options,
             @Nullable UUID asked,
@@ -96,6 +107,9 @@ public final class VerifyMain {
                             + file
                             + ". Give the archive as it was downloaded, without unpacking it.");
         }
+        if (file.toString().endsWith(".bel")) {
+            return verifyPublicData(file, findings);
+        }
         try (ZipFile zip = new ZipFile(file.toFile())) {
             return new Verification(options, findings)
                     .run(new Archive(zip, findings), asked, searched);
@@ -104,6 +118,17 @@ public final class VerifyMain {
                     options.source()
                             + " is not the whole archive of a vote. Its download may have broken off.");
         }
+    }
+
+    /** The public data of a Belenios election, without a log around them. */
+    private static Verification.Checked verifyPublicData(Path file, Findings findings) {
+        Optional<PublicData> data = SecretCheck.read(() -> Files.newInputStream(file), findings);
+        Optional<List<BigInteger>> totals = data.map(PublicData::totals);
+        totals.ifPresent(found ->
+                findings.note(
+                        "%,d ballots have the totals %s",
+                        data.orElseThrow().counted().size(), found));
+        return new Verification.Checked(false, data.isEmpty() || totals.isPresent(), data);
     }
 
     private static int verdict(long discrepancies, boolean isLogged, PrintStream out) {

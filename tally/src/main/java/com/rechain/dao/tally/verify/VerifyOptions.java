@@ -129,7 +129,7 @@ record VerifyOptions(
     }
 
     /** Also as Windows saves it: with a byte order mark, in UTF-16, or with its line ends. */
-    private static String text(String file) throws CannotVerifyException {
+    static String text(String file) throws CannotVerifyException {
         try {
             byte[] bytes = Files.readAllBytes(Path.of(file));
             boolean isUtf16 = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;

@@ -56,7 +56,7 @@ public final class Archive {
         }
     }
 
-    private InputStream open(ArchiveFile file) throws IOException {
+    InputStream open(ArchiveFile file) throws IOException {
         ZipEntry entry = zip.getEntry(file.path());
         if (entry == null) {
             throw new IOException("the archive has no such file");

@@ -1,18 +1,10 @@
 package com.rechain.dao.tally.verify.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.tally.ballot.BallotCheck;
-import com.rechain.dao.tally.ballot.Choice;
-import com.rechain.dao.tally.ballot.Count;
-import com.rechain.dao.tally.ballot.Tally;
-import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Sha256;
-import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.RecordedBallot;
 import com.rechain.dao.tally.rules.ChangeOfVote;
-import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,8 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Checks each ballot against its receipt, the log, the rules and the electorate, and counts it. */
 public final class BallotsCheck {
@@ -32,9 +24,9 @@ public final class BallotsCheck {
     private final RecordCheck records;
     private final ElectorateCheck electorate;
     private final Findings findings;
-    private final VotingSystem system;
+    private final Recount count;
     private final String rulesHash;
-    private final Tally tally;
+
     private final Map<UUID, Integer> revisions = new HashMap<>();
     private final Set<String> missing = new HashSet<>();
 
@@ -48,15 +40,16 @@ public final class BallotsCheck {
             VoteEntries entries,
             RecordCheck records,
             ElectorateCheck electorate,
+            @Nullable SecretCheck secret,
             Findings findings) {
         this.vote = vote;
         this.entries = entries;
         this.records = records;
         this.electorate = electorate;
         this.findings = findings;
-        system = VotingSystem.of(vote.rules().system());
+        count = new Recount(vote, secret, findings);
         rulesHash = vote.rules().hash();
-        tally = system.emptyTally(vote.frame().choices().size());
+
         replaced = new int[entries.count()];
     }
 
@@ -86,40 +79,10 @@ public final class BallotsCheck {
 
     /** Decides the vote again, and compares that with the certified result. */
     public void recount() {
-        Eligible eligible =
-                electorate.eligible(revisions.keySet(), vote.rules().countsRepresented());
-        if (!findings.require(
-                tally.total().weight().compareTo(eligible.weight()) <= 0,
-                "The result does not follow from the ballots: they have more weight than the electorate.")) {
-            return;
-        }
-        Decision decision =
-                system.decide(tally, vote.frame().choices().size(), vote.rules(), eligible);
-        compare(
-                Fields.json(vote.document()),
-                Fields.json(vote.frame().document(eligible, electorate.root(), decision)));
-        findings.require(
-                decision.verdict().name().equals(vote.outcome()),
-                "The platform shows %s, and the recount gives %s.",
-                vote.outcome(),
-                decision.verdict());
-        findings.note(
-                "%,d ballots of %,d voters, counted again: %s",
-                revisions.size(), eligible.voters(), decision.verdict());
-    }
-
-    private void compare(JsonNode certified, JsonNode counted) {
-        Set<String> fields = new TreeSet<>();
-        certified.fieldNames().forEachRemaining(fields::add);
-        counted.fieldNames().forEachRemaining(fields::add);
-        for (String field : fields) {
-            findings.require(
-                    certified.path(field).equals(counted.path(field)),
-                    "The result does not follow from the ballots: its field %s is %s, and the recount gives %s.",
-                    field,
-                    brief(certified.path(field)),
-                    brief(counted.path(field)));
-        }
+        count.finish(
+                electorate.eligible(revisions.keySet(), vote.rules().countsRepresented()),
+                electorate.root(),
+                revisions.size());
     }
 
     /** The revision of a voter's ballot that counts; 0 if there is none. */
@@ -218,15 +181,7 @@ public final class BallotsCheck {
                 voterId,
                 cast,
                 weight);
-        switch (system.check(receipt.choice(), vote.frame().choices().size(), vote.rules())) {
-            case BallotCheck.Valid(Choice choice) -> {
-                if (weight.signum() > 0) {
-                    tally.add(choice, Count.ofOne(weight));
-                }
-            }
-            case BallotCheck.Invalid(Fault broken) ->
-                    findings.add("The ballot of %s is not valid: %s", voterId, broken.message());
-        }
+        count.add(voterId, receipt.choice(), weight);
     }
 
     /**
@@ -245,10 +200,5 @@ public final class BallotsCheck {
                 "The log has %d entries of this vote that the archive does not explain: a ballot was dropped, changed, or put back to an earlier one.",
                 open);
         findings.require(inOrder, "A ballot replaces more ballots than the log has before it.");
-    }
-
-    private static String brief(JsonNode value) {
-        String text = value.toString();
-        return text.length() <= 200 ? text : text.substring(0, 200) + "…";
     }
 }

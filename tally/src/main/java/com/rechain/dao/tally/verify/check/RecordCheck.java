@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** Compares the vote as it is shown with its records in the log. */
 public final class RecordCheck {
@@ -41,7 +42,9 @@ public final class RecordCheck {
         if (check.isLogged()) {
             check.only(Kind.PUBLISHED).ifPresent(check::publication);
             check.only(Kind.ELECTORATE).ifPresent(check::electorate);
-            check.only(Kind.RESULT).ifPresent(check::result);
+            if (vote.hasResult()) {
+                check.only(Kind.RESULT).ifPresent(check::result);
+            }
             check.end();
         }
         return check;
@@ -59,7 +62,9 @@ public final class RecordCheck {
     /** Whether the vote was open at this place among its entries. */
     boolean isOpenAt(int number) {
         return all(Kind.ELECTORATE).stream().allMatch(opened -> opened.number() < number)
-                && all(Kind.RESULT).stream().allMatch(closed -> closed.number() > number);
+                && Stream.of(Kind.SECRET_TALLY, Kind.RESULT)
+                        .flatMap(kind -> all(kind).stream())
+                        .allMatch(closed -> closed.number() > number);
     }
 
     private void read(String line, VoteEntries entries) {
@@ -75,7 +80,7 @@ public final class RecordCheck {
         }
     }
 
-    private Optional<Logged> only(Kind kind) {
+    Optional<Logged> only(Kind kind) {
         List<Logged> records = all(kind);
         findings.require(
                 records.size() == 1,
@@ -128,7 +133,7 @@ public final class RecordCheck {
         findings.require(all(Kind.CANCELED).isEmpty(), "The log says that this vote was canceled.");
     }
 
-    private void compare(Logged record, String field, Object shown, String what) {
+    void compare(Logged record, String field, Object shown, String what) {
         findings.require(
                 record.fields().path(field).asText().equals(shown.toString()),
                 "The %s is not the one in the log.",

@@ -36,6 +36,14 @@ public record ShownVote(
         return frame.proposalId();
     }
 
+    /**
+     * False for a secret vote whose totals are still encrypted: its document has only times and
+     * ids.
+     */
+    public boolean hasResult() {
+        return !(rules().isSecret() && outcome.equals("TALLYING"));
+    }
+
     Rules rules() {
         return frame.rules();
     }

@@ -1,0 +1,102 @@
+package com.rechain.dao.tally.secret.archive;
+
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.tally.secret.EncryptedBallot;
+import com.rechain.dao.tally.secret.EncryptedTally;
+import com.rechain.dao.tally.secret.group.BrokenException;
+import com.rechain.dao.tally.secret.group.Messages;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
+
+/**
+ * Checks the ballots of the public data on all processors, and adds up the last one of each
+ * credential.
+ */
+final class BallotBox {
+    private static final int AT_ONCE = 512;
+
+    private final Election election;
+    private final Map<String, BigInteger> weights = new HashMap<>();
+    private final Map<String, String> lastOf;
+    private final Map<String, PublicData.Counted> counted = new ConcurrentHashMap<>();
+    private EncryptedTally tally;
+
+    /**
+     * @param lastOf the hash of each credential's last ballot
+     */
+    BallotBox(Election election, String credentials, Map<String, String> lastOf) {
+        this.election = election;
+        this.lastOf = lastOf;
+        tally = EncryptedTally.empty(election);
+        for (String line : Messages.list(Messages.parse(credentials), Messages::text)) {
+            BrokenException.unless(
+                    line.matches("[0-9a-f]{64}(,[0-9]{1,12})?"),
+                    "a credential or its weight has the wrong form");
+            BigInteger weight =
+                    line.length() == 64 ? BigInteger.ONE : new BigInteger(line.substring(65));
+            BrokenException.unless(
+                    weights.put(line.substring(0, 64), weight) == null,
+                    "a credential is listed twice");
+        }
+    }
+
+    /** Reads only whose ballots they are. */
+    static Map<String, String> lastOf(EventReader events) throws IOException {
+        Map<String, String> last = new HashMap<>();
+        Set<String> seen = new HashSet<>();
+        events.take("Setup");
+        while (events.isAt("Ballot")) {
+            EventReader.Event ballot = events.take("Ballot");
+            BrokenException.unless(seen.add(ballot.payloadHash()), "a ballot was copied");
+            last.put(EncryptedBallot.credentialOf(ballot.payload()), ballot.payloadHash());
+        }
+        return last;
+    }
+
+    void fill(EventReader events, LongConsumer progress) throws IOException {
+        long done = 0;
+        while (events.isAt("Ballot")) {
+            List<EventReader.Event> some = new ArrayList<>();
+            while (some.size() < AT_ONCE && events.isAt("Ballot")) {
+                some.add(events.take("Ballot"));
+            }
+            tally =
+                    some.parallelStream()
+                            .map(this::check)
+                            .reduce(EncryptedTally::plus)
+                            .map(tally::plus)
+                            .orElseThrow();
+            done += some.size();
+            progress.accept(done);
+        }
+    }
+
+    EncryptedTally tally() {
+        return tally;
+    }
+
+    Map<String, PublicData.Counted> counted() {
+        return counted;
+    }
+
+    private EncryptedTally check(EventReader.Event event) {
+        EncryptedBallot ballot = EncryptedBallot.check(election, event.payload());
+        BigInteger weight = weights.get(ballot.credential());
+        if (weight == null) {
+            throw new BrokenException("a ballot has a credential that is not listed");
+        }
+        if (!event.payloadHash().equals(lastOf.get(ballot.credential()))) {
+            return EncryptedTally.empty(election);
+        }
+        counted.put(event.payloadHash(), new PublicData.Counted(ballot.credential(), weight));
+        return EncryptedTally.of(ballot, weight);
+    }
+}

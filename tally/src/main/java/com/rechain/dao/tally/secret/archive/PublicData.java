@@ -1,0 +1,118 @@
+package com.rechain.dao.tally.secret.archive;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.tally.secret.EncryptedTally;
+import com.rechain.dao.tally.secret.group.BrokenException;
+import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.secret.group.Point;
+import com.rechain.dao.tally.secret.group.Scalars;
+import com.rechain.dao.tally.secret.trustee.PartialDecryption;
+import com.rechain.dao.tally.secret.trustee.Trustees;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Public data in which every key, ballot, sum and decryption was checked.
+ *
+ * @param counted the ballots that count, by their hashes
+ * @param tallyHash the hash of the event with the encrypted tally, which covers all before it
+ * @param totals one for each ciphertext of a ballot; null before the result
+ */
+public record PublicData(
+        Election election,
+        Trustees trustees,
+        String trusteesHash,
+        Map<String, Counted> counted,
+        EncryptedTally tally,
+        String tallyHash,
+        @Nullable List<BigInteger> totals) {
+
+    /** A ballot that counts. */
+    public record Counted(String credential, BigInteger weight) {}
+
+    /** Opens the file, each time from its beginning. */
+    public interface Source {
+        InputStream open() throws IOException;
+    }
+
+    /**
+     * @param progress is told how many ballots are checked
+     * @throws BrokenException at the first thing that is wrong
+     */
+    public static PublicData check(Source source, LongConsumer progress) throws IOException {
+        try (InputStream first = source.open();
+                InputStream second = source.open()) {
+            EventReader events = new EventReader(second);
+            EventReader.Event setup = events.take("Setup");
+            Election election = Election.parse(setup.named("election"));
+            Trustees trustees = Trustees.check(setup.named("trustees"));
+            BrokenException.unless(
+                    trustees.key().equals(election.key()),
+                    "the key of the election is not that of its trustees");
+            BallotBox box =
+                    new BallotBox(
+                            election,
+                            setup.named("credentials"),
+                            BallotBox.lastOf(new EventReader(first)));
+            box.fill(events, progress);
+            String tallyHash = checkTally(events, election, box.tally());
+            return new PublicData(
+                    election,
+                    trustees,
+                    Sha256.hex(setup.named("trustees")),
+                    box.counted(),
+                    box.tally(),
+                    tallyHash,
+                    checkResult(events, election, trustees, box.tally()));
+        }
+    }
+
+    private static String checkTally(EventReader events, Election election, EncryptedTally tally)
+            throws IOException {
+        events.take("EndBallots");
+        EventReader.Event event = events.take("EncryptedTally");
+        JsonNode size = Messages.parse(event.payload());
+        BrokenException.unless(
+                event.named("encrypted_tally").equals(tally.text(election))
+                        && size.path("num_tallied").asLong(-1) == tally.cast().ballots()
+                        && size.path("total_weight")
+                                .asText()
+                                .equals(tally.cast().weight().toString()),
+                "the encrypted totals are not the sum of the ballots");
+        return event.hash();
+    }
+
+    private static @Nullable List<BigInteger> checkResult(
+            EventReader events, Election election, Trustees trustees, EncryptedTally tally)
+            throws IOException {
+        Map<Integer, PartialDecryption> parts = new HashMap<>();
+        while (events.isAt("PartialDecryption")) {
+            EventReader.Event event = events.take("PartialDecryption");
+            int owner = Messages.number(Messages.parse(event.payload()).path("owner"));
+            parts.put(
+                    owner,
+                    PartialDecryption.check(
+                            election, tally, trustees.keyOf(owner), event.named("payload")));
+        }
+        if (events.isAtEnd()) {
+            return null;
+        }
+        List<BigInteger> totals =
+                election.flatten(
+                        Messages.parse(events.take("Result").payload()).path("result"),
+                        total -> Scalars.parse(total.asText()));
+        BrokenException.unless(
+                totals.stream().map(Point::of).toList().equals(trustees.decrypt(tally, parts)),
+                "a total is not the one that the trustees have decrypted");
+        BrokenException.unless(events.isAtEnd(), "an event follows the result");
+        return totals;
+    }
+}

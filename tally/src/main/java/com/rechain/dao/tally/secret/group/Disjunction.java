@@ -1,0 +1,94 @@
+package com.rechain.dao.tally.secret.group;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Says that at least one of its claims is true. Its proof does not tell which.
+ *
+ * @param context what is hashed before the commitments
+ */
+public record Disjunction(String context, List<Claim> claims) {
+
+    /**
+     * Says that the sum of some ciphertexts is {@code value}.
+     *
+     * @param from the first of them
+     * @param to the one after the last
+     */
+    public record Claim(int from, int to, int value) {}
+
+    /** What the maker of a ciphertext knows. */
+    public record Opening(BigInteger random, int value) {
+        Opening plus(Opening other) {
+            return new Opening(random.add(other.random), value + other.value);
+        }
+    }
+
+    /**
+     * True and false claims go through the same steps: the challenge has no part in the commitment
+     * of a true one, so it can be chosen last.
+     *
+     * @param key the multiples of the election's key
+     */
+    public List<Proof> prove(List<Opening> openings, Function<BigInteger, Point> key) {
+        List<Opening> sums =
+                claims.stream()
+                        .map(claim ->
+                                openings.subList(claim.from, claim.to).stream()
+                                        .reduce(Opening::plus)
+                                        .orElseThrow())
+                        .toList();
+        List<BigInteger> nonces = claims.stream().map(_ -> Scalars.random()).toList();
+        List<BigInteger> challenges =
+                new ArrayList<>(claims.stream().map(_ -> Scalars.random()).toList());
+        StringJoiner commitments = new StringJoiner(",", context, "");
+        int truth = 0;
+        for (int i = 0; i < claims.size(); i++) {
+            long error = (long) sums.get(i).value - claims.get(i).value;
+            truth = error == 0 ? i : truth;
+            Point shift = Point.of(challenges.get(i).multiply(BigInteger.valueOf(error)));
+            commitments.add(Point.of(nonces.get(i)) + "," + key.apply(nonces.get(i)).plus(shift));
+        }
+        BigInteger missing =
+                Scalars.hash(commitments.toString()).subtract(sum(challenges.stream()));
+        challenges.set(truth, challenges.get(truth).add(missing).mod(Scalars.ORDER));
+        return IntStream.range(0, claims.size())
+                .mapToObj(i -> Proof.answer(challenges.get(i), nonces.get(i), sums.get(i).random))
+                .toList();
+    }
+
+    public boolean isProvedBy(
+            List<Proof> proofs, List<Ciphertext> ciphertexts, Function<BigInteger, Point> key) {
+        if (proofs.size() != claims.size()) {
+            return false;
+        }
+        StringJoiner commitments = new StringJoiner(",", context, "");
+        for (int i = 0; i < claims.size(); i++) {
+            Claim claim = claims.get(i);
+            Proof proof = proofs.get(i);
+            Ciphertext sum =
+                    ciphertexts.subList(claim.from, claim.to).stream()
+                            .reduce(Ciphertext::plus)
+                            .orElseThrow();
+            Point rest =
+                    sum.beta()
+                            .timesPlusBase(
+                                    proof.challenge(),
+                                    proof.challenge().multiply(BigInteger.valueOf(-claim.value)));
+            commitments.add(
+                    proof.commitment(sum.alpha()) + "," + key.apply(proof.response()).plus(rest));
+        }
+        return Scalars.hash(commitments.toString())
+                .equals(sum(proofs.stream().map(Proof::challenge)));
+    }
+
+    private static BigInteger sum(Stream<BigInteger> numbers) {
+        return numbers.reduce(BigInteger.ZERO, BigInteger::add).mod(Scalars.ORDER);
+    }
+}

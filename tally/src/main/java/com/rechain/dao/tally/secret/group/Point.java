@@ -1,0 +1,135 @@
+package com.rechain.dao.tally.secret.group;
+
+import cafe.cryptography.curve25519.CompressedEdwardsY;
+import cafe.cryptography.curve25519.Constants;
+import cafe.cryptography.curve25519.EdwardsBasepointTable;
+import cafe.cryptography.curve25519.EdwardsPoint;
+import cafe.cryptography.curve25519.InvalidEncodingException;
+import cafe.cryptography.curve25519.Scalar;
+import java.math.BigInteger;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** An element of the group. As text it is 64 hexadecimal digits, the highest byte first. */
+public final class Point {
+    public static final Point ZERO = new Point(EdwardsPoint.IDENTITY, null);
+    public static final Point BASE = new Point(Constants.ED25519_BASEPOINT, null);
+
+    private static final Pattern TEXT = Pattern.compile("[0-9a-f]{64}");
+    private static final BigInteger MINUS_ONE = Scalars.ORDER.subtract(BigInteger.ONE);
+    private static final String OUTSIDE = "a point is outside the group";
+
+    private final EdwardsPoint point;
+
+    /** Writing it takes a division, so it is kept. */
+    private @Nullable String text;
+
+    private Point(EdwardsPoint point, @Nullable String text) {
+        this.point = point;
+        this.text = text;
+    }
+
+    /**
+     * The library also reads points of small order and second spellings, which are refused here.
+     */
+    public static Point parse(String text) {
+        Point read = parseChecked(text);
+        BrokenException.unless(
+                write(read.point).equals(text)
+                        && read.timesPublic(MINUS_ONE).plus(read).equals(ZERO),
+                OUTSIDE);
+        return read;
+    }
+
+    /** Reads a text that {@link #parse} has accepted before, in a twentieth of the time. */
+    public static Point parseChecked(String text) {
+        BrokenException.unless(TEXT.matcher(text).matches(), OUTSIDE);
+        try {
+            return new Point(
+                    new CompressedEdwardsY(reversed(HexFormat.of().parseHex(text))).decompress(),
+                    text);
+        } catch (InvalidEncodingException _) {
+            throw new BrokenException(OUTSIDE);
+        }
+    }
+
+    /** A multiple of the base point. */
+    public static Point of(BigInteger factor) {
+        return new Point(Constants.ED25519_BASEPOINT_TABLE.multiply(scalar(factor)), null);
+    }
+
+    public static Point sum(List<Point> points) {
+        return points.stream().reduce(ZERO, Point::plus);
+    }
+
+    public Point plus(Point other) {
+        return new Point(point.add(other.point), null);
+    }
+
+    public Point minus(Point other) {
+        return new Point(point.subtract(other.point), null);
+    }
+
+    /** Takes the same time for every factor. */
+    public Point times(BigInteger secret) {
+        return new Point(point.multiply(scalar(secret)), null);
+    }
+
+    /** Faster, and its time tells the factor. */
+    public Point timesPublic(BigInteger factor) {
+        return factor.equals(BigInteger.ONE) ? this : timesPlusBase(factor, BigInteger.ZERO);
+    }
+
+    /**
+     * {@code factor} times this point, plus {@code ofBase} times the base point. Both are public.
+     */
+    public Point timesPlusBase(BigInteger factor, BigInteger ofBase) {
+        return new Point(
+                EdwardsPoint.vartimeDoubleScalarMultiplyBasepoint(
+                        scalar(factor), point, scalar(ofBase)),
+                null);
+    }
+
+    /** Like {@link #times} and three times as fast, for a point that is multiplied often. */
+    public Function<BigInteger, Point> multiples() {
+        EdwardsBasepointTable table = new EdwardsBasepointTable(point);
+        return factor -> new Point(table.multiply(scalar(factor)), null);
+    }
+
+    @Override
+    public String toString() {
+        if (text == null) {
+            text = write(point);
+        }
+        return text;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Point that && toString().equals(that.toString());
+    }
+
+    @Override
+    public int hashCode() {
+        return toString().hashCode();
+    }
+
+    private static String write(EdwardsPoint point) {
+        return HexFormat.of().formatHex(reversed(point.compress().toByteArray()));
+    }
+
+    private static Scalar scalar(BigInteger number) {
+        return Scalar.fromBits(reversed(number.mod(Scalars.ORDER).toByteArray()));
+    }
+
+    private static byte[] reversed(byte[] bytes) {
+        byte[] reversed = new byte[32];
+        for (int i = 0; i < bytes.length; i++) {
+            reversed[i] = bytes[bytes.length - 1 - i];
+        }
+        return reversed;
+    }
+}

@@ -1,0 +1,44 @@
+package com.rechain.dao.tally.secret.group;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigInteger;
+
+/**
+ * A step of a proof. By itself, it is a Schnorr signature: it shows that its maker knows the secret
+ * of a point.
+ */
+public record Proof(BigInteger challenge, BigInteger response) {
+
+    /**
+     * @param context what is hashed before the commitment
+     */
+    public static Proof sign(BigInteger secret, String context) {
+        BigInteger nonce = Scalars.random();
+        return answer(Scalars.hash(context + Point.of(nonce)), nonce, secret);
+    }
+
+    public static Proof answer(BigInteger challenge, BigInteger nonce, BigInteger secret) {
+        return new Proof(challenge, nonce.subtract(secret.multiply(challenge)).mod(Scalars.ORDER));
+    }
+
+    public static Proof read(JsonNode json) {
+        return new Proof(
+                Scalars.parse(Messages.text(json.path("challenge"))),
+                Scalars.parse(Messages.text(json.path("response"))));
+    }
+
+    public boolean isSignedBy(Point key, String context) {
+        return Scalars.hash(context + commitment(key)).equals(challenge);
+    }
+
+    /** The point that the maker committed to, if this step is true for {@code key}. */
+    public Point commitment(Point key) {
+        return key.timesPlusBase(challenge, response);
+    }
+
+    public JsonNode toJson() {
+        return Messages.object()
+                .put("challenge", challenge.toString())
+                .put("response", response.toString());
+    }
+}

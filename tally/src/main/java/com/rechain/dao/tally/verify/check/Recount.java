@@ -1,0 +1,111 @@
+package com.rechain.dao.tally.verify.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.ballot.BallotCheck;
+import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.system.SummedSystem;
+import com.rechain.dao.tally.system.VotingSystem;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the ballots again, decides the vote, and compares that with the certified result. */
+final class Recount {
+    private final ShownVote vote;
+    private final @Nullable SecretCheck secret;
+    private final Findings findings;
+    private final VotingSystem system;
+    private final int options;
+    private final Tally tally;
+    private Count cast = Count.ZERO;
+
+    Recount(ShownVote vote, @Nullable SecretCheck secret, Findings findings) {
+        this.vote = vote;
+        this.secret = secret;
+        this.findings = findings;
+        system = VotingSystem.of(vote.rules().system());
+        options = vote.frame().choices().size();
+        tally = system.emptyTally(options);
+    }
+
+    /** A ballot without weight is not counted. */
+    void add(UUID voterId, JsonNode choice, BigInteger weight) {
+        Count count = weight.signum() > 0 ? Count.ofOne(weight) : Count.ZERO;
+        cast = cast.plus(count);
+        if (secret == null) {
+            switch (system.check(choice, options, vote.rules())) {
+                case BallotCheck.Valid(Choice valid) -> {
+                    if (!count.isZero()) {
+                        tally.add(valid, count);
+                    }
+                }
+                case BallotCheck.Invalid(Fault broken) ->
+                        findings.add(
+                                "The ballot of %s is not valid: %s", voterId, broken.message());
+            }
+        } else if (!count.isZero()) {
+            secret.claim(voterId, choice, weight);
+        }
+    }
+
+    void finish(Eligible eligible, String electorateRoot, int ballots) {
+        if (findings.require(
+                cast.weight().compareTo(eligible.weight()) <= 0,
+                "The result does not follow from the ballots: they have more weight than the electorate.")) {
+            decide(eligible)
+                    .ifPresent(decision -> {
+                        compare(
+                                Fields.json(vote.document()),
+                                Fields.json(
+                                        vote.frame().document(eligible, electorateRoot, decision)));
+                        findings.require(
+                                decision.verdict().name().equals(vote.outcome()),
+                                "The platform shows %s, and the recount gives %s.",
+                                vote.outcome(),
+                                decision.verdict());
+                        findings.note(
+                                "%,d ballots of %,d voters, counted again: %s",
+                                ballots, eligible.voters(), decision.verdict());
+                    });
+        }
+    }
+
+    private Optional<Decision> decide(Eligible eligible) {
+        Rules rules = vote.rules();
+        // Sums of other ballots are a discrepancy already, and may have more weight than any
+        // decision allows.
+        return secret == null
+                ? Optional.of(system.decide(tally, options, rules, eligible))
+                : secret.finish()
+                        .filter(sums -> sums.cast().equals(cast))
+                        .map(sums -> SummedSystem.of(rules).decide(sums, rules, eligible));
+    }
+
+    private void compare(JsonNode certified, JsonNode counted) {
+        Set<String> fields = new TreeSet<>();
+        certified.fieldNames().forEachRemaining(fields::add);
+        counted.fieldNames().forEachRemaining(fields::add);
+        for (String field : fields) {
+            findings.require(
+                    certified.path(field).equals(counted.path(field)),
+                    "The result does not follow from the ballots: its field %s is %s, and the recount gives %s.",
+                    field,
+                    brief(certified.path(field)),
+                    brief(counted.path(field)));
+        }
+    }
+
+    private static String brief(JsonNode value) {
+        String text = value.toString();
+        return text.length() <= 200 ? text : text.substring(0, 200) + "…";
+    }
+}
