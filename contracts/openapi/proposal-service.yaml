@@ -720,7 +720,12 @@ components:
         seats:
           type: string
           pattern: "^(0|[1-9][0-9]{0,37})$"
-          description: "stv: how many options win."
+          description: "stv, approval: how many options win. It makes approval an\
+            \ election."
+        shuffled:
+          type: boolean
+          description: "approval with seats: whether each voter sees the candidates\
+            \ in another order."
         quota:
           type: string
           enum:
@@ -753,7 +758,8 @@ components:
           type: string
           pattern: "^(0|[1-9][0-9]{0,37})$"
           description: "budget: how many options a ballot may approve of; 0 for any\
-            \ number."
+            \ number. approval with seats: the same, by default as many as there are\
+            \ seats."
         misfit:
           type: string
           enum:
@@ -1482,6 +1488,12 @@ components:
           type: boolean
           description: Whether people with an open personal invitation at the start
             count as eligible. They can vote once they accept.
+        secret:
+          type: string
+          enum:
+          - belenios-3.3.0
+          description: "Makes ballots secret, by this protocol. For basic, optimistic,\
+            \ single-choice, approval, budget and score."
         edition:
           type: string
           enum:
@@ -1711,6 +1723,7 @@ components:
           - space-limit-reached
           - state-conflict
           - text-unfit
+          - too-heavy-for-secret
           - too-many-proposals
           - too-many-requests
           - unauthenticated
@@ -5628,7 +5641,7 @@ paths:
           description: "state-conflict: not a draft; schedule-passed: edit startsAt\
             \ or endsAt; text-unfit: edit the texts in errors; predecessor-unknown;\
             \ default-rules-unfit; too-many-proposals; action-unfit; weights-do-not-fit;\
-            \ space-closed; space-limit-reached"
+            \ too-heavy-for-secret; space-closed; space-limit-reached"
           content:
             application/problem+json:
               schema:
@@ -5699,6 +5712,14 @@ paths:
                     status: 409
                     detail: Explains what is wrong with this request.
                     code: weights-do-not-fit
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                too-heavy-for-secret:
+                  value:
+                    type: urn:rechain-dao:problem:too-heavy-for-secret
+                    title: The weights of the space are too large for a secret vote
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: too-heavy-for-secret
                     traceId: 0af7651916cd43dd8448eb211c80319c
                 space-closed:
                   value:

@@ -10,6 +10,7 @@ public enum ProposalProblem implements ProblemType {
     TEXT_UNFIT(409, "A text of the draft breaks a rule and must be edited first"),
     PROPOSAL_THRESHOLD(403, "The author has too little voting weight to propose in this space"),
     TOO_MANY_PROPOSALS(409, "The author has reached the space's limit of proposals"),
+    TOO_HEAVY_FOR_SECRET(409, "The weights of the space are too large for a secret vote"),
     WEIGHTS_DO_NOT_FIT(409, "The decimals of the space cannot hold an amount of the draft"),
     ACTION_UNFIT(409, "An action of the proposal cannot be carried out"),
     OWN_PROPOSAL(403, "Authors cannot sign their own proposals"),

@@ -31,6 +31,7 @@ class ProposalProblemTest {
                                 Map.entry("discussion-closed", 409),
                                 Map.entry("muted", 403),
                                 Map.entry("weights-do-not-fit", 409),
+                                Map.entry("too-heavy-for-secret", 409),
                                 Map.entry("space-closed", 409),
                                 Map.entry("space-limit-reached", 409),
                                 Map.entry("membership-unknown", 503)));

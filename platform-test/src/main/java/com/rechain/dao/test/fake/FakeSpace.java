@@ -178,7 +178,8 @@ public final class FakeSpace {
         Instant before = Instant.parse(question.path("before").asText());
         String role = roles.get(userId);
         return """
-        {"role":%s,"weight":"%s","settings":%s,"refusedChanges":[%s],"closedReason":%s,"mostOpenProposals":%d,%s}\
+        {"role":%s,"weight":"%s","settings":%s,"refusedChanges":[%s],"closedReason":%s,"mostOpenProposals":%d,\
+        "leastTotalWeight":%s,%s}\
         """
                 .formatted(
                         role == null ? "null" : "\"" + role + "\"",
@@ -187,7 +188,14 @@ public final class FakeSpace {
                         refusedChanges(question.path("changes")),
                         closedReason,
                         mostOpenProposals,
+                        question.path("secret").asBoolean() ? "\"" + totalWeight() + "\"" : null,
                         scale);
+    }
+
+    private BigInteger totalWeight() {
+        return electorate(Instant.now(), "").stream()
+                .map(Map.Entry::getValue)
+                .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
     private String refusedChanges(JsonNode changes) {

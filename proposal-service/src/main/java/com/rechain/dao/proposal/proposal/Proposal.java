@@ -86,13 +86,16 @@ public class Proposal extends PreparedProposal {
 
     /** The draft of the runoff after the tie of this proposal. The two are linked to each other. */
     public Proposal runoff(UUID runoffId, long runoffNumber, List<Integer> options, Instant now) {
-        require(ProposalStatus.CONCLUDED);
+        boolean hasPassed = outcome == ProposalOutcome.SUCCEEDED;
+        if (!hasPassed) {
+            require(ProposalStatus.CONCLUDED);
+        }
         Instant start = Objects.requireNonNull(wording().startsAt());
         Duration period = Duration.between(start, scheduledEnd());
         Proposal runoff =
                 new Proposal(
                         new Identity(runoffId, spaceId(), runoffNumber, authorId()),
-                        RunoffRules.wording(wording(), options, period, now),
+                        RunoffRules.wording(wording(), options, hasPassed, period, now),
                         now);
         runoff.runoffOf = id();
         runoff.setScale(scale());

@@ -106,6 +106,22 @@ public record InternalApi(String secret) {
                 .post("/internal/v1/spaces/{id}/publishing", space);
     }
 
+    public Response publishingInSecret(UUID space, UUID user) {
+        return request()
+                .contentType("application/json")
+                .body(
+                        Map.of(
+                                "userId",
+                                user,
+                                "before",
+                                Instant.now().toString(),
+                                "changes",
+                                List.of(),
+                                "secret",
+                                true))
+                .post("/internal/v1/spaces/{id}/publishing", space);
+    }
+
     public Response space(UUID space) {
         return request().get("/internal/v1/spaces/{id}", space);
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param closedReason why operators of the platform have closed the space; null if it is open
  * @param mostOpenProposals how many proposals of the space can be undecided at the same time; null
  *     means any number
+ * @param leastTotalWeight what all members weigh at least; null unless the vote is secret
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PublishingFacts(
@@ -25,7 +26,8 @@ public record PublishingFacts(
         @Nullable String closedReason,
         @Nullable Integer mostOpenProposals,
         @Nullable Integer weightDecimals,
-        @Nullable String weightUnit) {
+        @Nullable String weightUnit,
+        @Nullable String leastTotalWeight) {
 
     /**
      * A change that user-service would refuse.

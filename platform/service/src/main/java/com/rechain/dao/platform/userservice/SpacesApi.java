@@ -90,7 +90,11 @@ public interface SpacesApi {
      * @param before the weight immediately before this instant counts
      * @param changes the changes of settings that the proposal contains
      */
-    record PublishingQuestion(UUID userId, Instant before, List<ObjectNode> changes) {}
+    record PublishingQuestion(
+            UUID userId,
+            Instant before,
+            List<ObjectNode> changes,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secret) {}
 
     /** An action to carry out, and the proposal that decided it. */
     record ExecutionOrder(

@@ -121,10 +121,11 @@ public class UserServiceClient {
     @Bulkhead(MAX_CALLS)
     @Fallback(fallbackMethod = "unknownFacts")
     public Optional<PublishingFacts> publishing(
-            UUID spaceId, UUID userId, Instant before, List<ObjectNode> changes) {
+            UUID spaceId, UUID userId, Instant before, List<ObjectNode> changes, boolean secret) {
         return Optional.of(
                 spaces.publishing(
-                        spaceId, new SpacesApi.PublishingQuestion(userId, before, changes)));
+                        spaceId,
+                        new SpacesApi.PublishingQuestion(userId, before, changes, secret)));
     }
 
     private Optional<SpacesApi.MemberResponse> member(UUID spaceId, UUID userId) {
@@ -170,7 +171,12 @@ public class UserServiceClient {
     }
 
     Optional<PublishingFacts> unknownFacts(
-            UUID spaceId, UUID userId, Instant before, List<ObjectNode> changes, Throwable cause) {
+            UUID spaceId,
+            UUID userId,
+            Instant before,
+            List<ObjectNode> changes,
+            boolean secret,
+            Throwable cause) {
         return Optional.empty();
     }
 }

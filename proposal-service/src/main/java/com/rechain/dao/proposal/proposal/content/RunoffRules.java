@@ -2,7 +2,9 @@ package com.rechain.dao.proposal.proposal.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.proposal.proposal.action.ActionPlan;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.rules.TieRule;
@@ -22,9 +24,14 @@ public final class RunoffRules {
         return rules.ties() == TieRule.RUNOFF;
     }
 
+    /** Whether a vote is an election by approval. */
+    public static boolean fillsSeats(Wording wording) {
+        return VotingSystems.rulesOf(wording).method() instanceof Method.Electing;
+    }
+
     /**
-     * Whether {@code rules} also work with fewer options. They must have one winner, and must not
-     * refer to options by number.
+     * Whether {@code rules} also work with fewer options. They must not transfer votes or spend a
+     * budget, and must not refer to options by number.
      */
     public static boolean isPossibleUnder(Rules rules) {
         return rules.system() != SystemName.STV
@@ -36,9 +43,18 @@ public final class RunoffRules {
     /**
      * The rules of the runoff after a vote under {@code tied}. After a second tie, the status quo
      * stays.
+     *
+     * @param elected how many seats that vote has filled
      */
-    public static Rules rules(String tied) {
+    public static Rules rules(String tied, int elected) {
         JsonNode json = StrictJson.parse(tied).orElseThrow();
+        if (json.path("method") instanceof ObjectNode method && method.has("seats")) {
+            int open = method.path("seats").asInt() - elected;
+            method.put("seats", Integer.toString(open))
+                    .put(
+                            "mostApprovals",
+                            Integer.toString(Math.min(open, method.path("mostApprovals").asInt())));
+        }
         return Rules.parse(((ObjectNode) json).put("ties", TieRule.STATUS_QUO.code()))
                 .orElseThrow();
     }
@@ -48,9 +64,14 @@ public final class RunoffRules {
      * from {@code now}.
      *
      * @param options the numbers of the tied choices, from 1
+     * @param hasPassed whether the vote before has filled seats, so that its actions follow it
      */
     public static Wording wording(
-            Wording before, List<Integer> options, Duration period, Instant now) {
+            Wording before,
+            List<Integer> options,
+            boolean hasPassed,
+            Duration period,
+            Instant now) {
         List<String> choices = before.choices();
         boolean fixed =
                 before.system().equals(SystemName.BASIC.code())
@@ -64,6 +85,6 @@ public final class RunoffRules {
                 before.rules(),
                 now,
                 now.plus(period),
-                before.plan());
+                hasPassed ? ActionPlan.NONE : before.plan());
     }
 }

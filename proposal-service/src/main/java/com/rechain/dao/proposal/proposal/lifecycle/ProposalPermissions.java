@@ -13,9 +13,11 @@ import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.action.Action;
+import com.rechain.dao.proposal.proposal.content.VotingSystems;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
+import com.rechain.dao.tally.rules.SecretLimits;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.time.Clock;
@@ -79,7 +81,9 @@ public class ProposalPermissions {
                     PlatformProblem.FORBIDDEN.with("Only the author may publish the proposal."));
         }
         List<Action> actions = row.wording().plan().actions();
-        return users.publishing(row.spaceId(), userId, clock.instant(), settingChanges(actions))
+        boolean secret = VotingSystems.rulesOf(row.wording()).isSecret();
+        return users.publishing(
+                        row.spaceId(), userId, clock.instant(), settingChanges(actions), secret)
                 .map(facts -> decide(row, facts))
                 .orElseGet(
                         () -> new PublishPermission.Refused(ProposalProblem.membershipUnknown()));
@@ -113,12 +117,19 @@ public class ProposalPermissions {
     }
 
     /**
-     * The problem if the space is closed, the author's weight is too low, or an action could never
-     * be carried out.
+     * The problem if the space is closed, the weights do not fit, or an action could never be
+     * carried out.
      */
     private static Optional<Problem> refusal(ProposalRow row, PublishingFacts facts) {
         if (facts.closedReason() != null) {
             return Optional.of(ProposalProblem.spaceClosed(facts.closedReason()));
+        }
+        String total = facts.leastTotalWeight();
+        if (total != null && new BigInteger(total).compareTo(SecretLimits.WEIGHT) > 0) {
+            return Optional.of(
+                    ProposalProblem.TOO_HEAVY_FOR_SECRET.with(
+                            "All weights together may be at most %s in a secret vote. Give weights fewer digits, or hold an open vote."
+                                    .formatted(facts.scale().text(SecretLimits.WEIGHT))));
         }
         BigInteger least = facts.settings().settings().proposing().leastWeight();
         if (facts.ownWeight().compareTo(least) < 0) {

@@ -66,8 +66,15 @@ public record MethodSchema(
                         description =
                                 "ranked-choice: the numbers of the options that are eliminated first.")
                 List<Integer> leaveFirst,
-        @Schema(pattern = RulesSchema.NUMBER, description = "stv: how many options win.")
+        @Schema(
+                        pattern = RulesSchema.NUMBER,
+                        description =
+                                "stv, approval: how many options win. It makes approval an election.")
                 String seats,
+        @Schema(
+                        description =
+                                "approval with seats: whether each voter sees the candidates in another order.")
+                boolean shuffled,
         @Schema(
                         enumeration = {"DROOP", "HAGENBACH_BISCHOFF", "HARE"},
                         description = "stv: how the weight is computed that wins a seat.")
@@ -88,7 +95,7 @@ public record MethodSchema(
         @Schema(
                         pattern = RulesSchema.NUMBER,
                         description =
-                                "budget: how many options a ballot may approve of; 0 for any number.")
+                                "budget: how many options a ballot may approve of; 0 for any number. approval with seats: the same, by default as many as there are seats.")
                 String mostApprovals,
         @Schema(
                         enumeration = {"SKIP", "STOP"},

@@ -74,6 +74,11 @@ public record RulesSchema(
                                 "Whether people with an open personal invitation at the start count as eligible. They can vote once they accept.")
                 boolean inviteesEligible,
         @Schema(
+                        enumeration = "belenios-3.3.0",
+                        description =
+                                "Makes ballots secret, by this protocol. For basic, optimistic, single-choice, approval, budget and score.")
+                String secret,
+        @Schema(
                         enumeration = {"1", "2"},
                         description =
                                 "Which edition of the rules for ties applies. Complete rules without it use the first edition.")

@@ -100,6 +100,21 @@ class DraftScaleIT {
     }
 
     @Test
+    void weightsThatCannotBeDecryptedStopPublishingASecretVote() {
+        Map<String, Object> draft = draft(space.id());
+        draft.put("rules", Map.of("secret", "belenios-3.3.0"));
+        publish(author, created(author, draft))
+                .body("rules.visibility", equalTo("HIDDEN_UNTIL_CLOSE"));
+        space.aMember(100_000_000_000L);
+
+        as(author)
+                .post(PROPOSAL + "/publish", created(author, draft))
+                .then()
+                .statusCode(409)
+                .body("code", equalTo("too-heavy-for-secret"));
+    }
+
+    @Test
     void theAmountOfAPresetMeansWholeUnits() {
         Map<String, Object> draft = draft(space.id());
         draft.put("rules", Map.of("preset", "compound-bravo"));

@@ -16,6 +16,7 @@ import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import com.rechain.dao.user.spaces.weight.WeightScaleRows;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -87,6 +88,13 @@ public class ElectorateService {
         // The ledger cannot be settled in the future, and the caller's clock may be a little ahead.
         Instant end = instant.isAfter(now) ? now : instant;
         return weight(spaceId, accountId, end.minus(1, ChronoUnit.MICROS));
+    }
+
+    /** The present weight of the first 10,000 accounts, which is read within a request. */
+    public BigInteger leastTotal(UUID spaceId) {
+        return page(spaceId, clock.instant(), Ids.BEFORE_ALL, 10_000).entries().stream()
+                .map(entry -> new BigInteger(entry.weight().toString()))
+                .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
     private ElectorateView page(UUID spaceId, Instant at, UUID after, int limit) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusedChanges the changes of settings that would be refused now
  * @param closedReason why operators have closed the space; null if it is open
  * @param mostOpenProposals how many proposals of the space can be undecided at the same time
+ * @param leastTotalWeight what all members weigh at least; null unless the vote is secret
  */
 public record PublishingFacts(
         @Nullable SpaceRole role,
@@ -23,7 +24,8 @@ public record PublishingFacts(
         @Nullable String closedReason,
         int mostOpenProposals,
         int weightDecimals,
-        @Nullable String weightUnit) {
+        @Nullable String weightUnit,
+        @Nullable String leastTotalWeight) {
 
     /**
      * A change that would be refused.

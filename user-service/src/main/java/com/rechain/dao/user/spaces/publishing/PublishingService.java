@@ -75,7 +75,10 @@ public class PublishingService {
                 terms.closedReason(),
                 terms.limits().openProposals(),
                 scale.decimals(),
-                scale.unit());
+                scale.unit(),
+                Boolean.TRUE.equals(question.secret())
+                        ? electorates.leastTotal(spaceId).toString()
+                        : null);
     }
 
     private @Nullable Weight weight(SettingsView present, PublishingQuestion question) {

@@ -101,6 +101,17 @@ class SpaceLimitsIT {
     }
 
     @Test
+    void forASecretVoteItLearnsWhatTheMembersWeigh() {
+        Person ada = Person.create();
+        owner.puts(space, ada, Map.of("weight", "41")).then().statusCode(201);
+
+        new InternalApi(backing.secrets().value("internal"))
+                .publishingInSecret(space, owner.id())
+                .then()
+                .body("leastTotalWeight", equalTo("42"));
+    }
+
+    @Test
     void twoOperatorsDoNotOverwriteEachOther() {
         Response before = operator.asks().get(LIMITS, space);
         before.then()

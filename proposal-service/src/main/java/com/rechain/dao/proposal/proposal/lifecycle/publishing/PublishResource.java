@@ -78,7 +78,7 @@ public class PublishResource {
             responseCode = "409",
             description =
                     "state-conflict: not a draft; schedule-passed: edit startsAt or endsAt; text-unfit: edit the texts in errors; predecessor-unknown;"
-                            + " default-rules-unfit; too-many-proposals; action-unfit; weights-do-not-fit; space-closed; space-limit-reached")
+                            + " default-rules-unfit; too-many-proposals; action-unfit; weights-do-not-fit; too-heavy-for-secret; space-closed; space-limit-reached")
     @APIResponse(
             responseCode = "412",
             description = "precondition-failed: the draft has changed since it was read")

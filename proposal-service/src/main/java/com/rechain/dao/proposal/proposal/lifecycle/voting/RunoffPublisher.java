@@ -45,9 +45,10 @@ public class RunoffPublisher {
      * same terms as {@code tied}, even if the settings of the space have changed.
      *
      * @param options the numbers of the tied choices
+     * @param elected how many seats it has filled
      */
     @Transactional(TxType.MANDATORY)
-    public void publishIfRequired(Proposal tied, List<Integer> options, Instant now) {
+    public void publishIfRequired(Proposal tied, List<Integer> options, int elected, Instant now) {
         String frozen =
                 Objects.requireNonNull(tied.wording().rules(), "The proposal has no frozen rules");
         if (!RunoffRules.isRequiredBy(Rules.parse(frozen).orElseThrow())) {
@@ -59,7 +60,7 @@ public class RunoffPublisher {
         }
         Proposal next = tied.runoff(Ids.next(), proposals.nextNumber(tied.spaceId()), options, now);
         proposals.persistAndFlush(next);
-        Rules rules = RunoffRules.rules(frozen);
+        Rules rules = RunoffRules.rules(frozen, elected);
         next.publish(
                 rules,
                 Objects.requireNonNull(tied.enactment().terms(), "The proposal has no terms"),

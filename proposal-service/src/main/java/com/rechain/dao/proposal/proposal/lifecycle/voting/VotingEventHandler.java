@@ -8,6 +8,7 @@ import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.proposal.proposal.MovedEnd;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
+import com.rechain.dao.proposal.proposal.content.RunoffRules;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
 import com.rechain.dao.proposal.proposal.sorting.SortKeyHistory;
 import com.rechain.dao.proposal.proposal.sorting.SortKeys;
@@ -79,7 +80,7 @@ public class VotingEventHandler implements EventHandler {
             @Nullable Instant certifiedAt) {}
 
     /** The fields that are read from the certified result. */
-    record CertifiedResult(@Nullable List<Integer> tied) {}
+    record CertifiedResult(@Nullable List<Integer> tied, @Nullable List<Integer> winners) {}
 
     /** Why the end of a vote has moved. */
     enum MoveReason {
@@ -144,8 +145,12 @@ public class VotingEventHandler implements EventHandler {
             if (lock != null) {
                 events.queued(proposal, lock);
             }
-            if (outcome == ProposalOutcome.TIED) {
-                runoffs.publishIfRequired(proposal, tied(result), clock.instant());
+            // An election can fill some seats, and have a tie for the last ones.
+            if (outcome == ProposalOutcome.TIED
+                    || (outcome == ProposalOutcome.SUCCEEDED
+                            && !tied(result).isEmpty()
+                            && RunoffRules.fillsSeats(proposal.wording()))) {
+                runoffs.publishIfRequired(proposal, tied(result), elected(result), clock.instant());
             }
             changes.fire(
                     new ProposalChanged(proposal.id(), proposal.spaceId(), Transition.CONCLUDED));
@@ -158,6 +163,11 @@ public class VotingEventHandler implements EventHandler {
     private static List<Integer> tied(ResultCertified result) {
         CertifiedResult document = result.result();
         return document == null || document.tied() == null ? List.of() : document.tied();
+    }
+
+    private static int elected(ResultCertified result) {
+        CertifiedResult document = result.result();
+        return document == null || document.winners() == null ? 0 : document.winners().size();
     }
 
     private void moveEnd(WindowMoved move) {

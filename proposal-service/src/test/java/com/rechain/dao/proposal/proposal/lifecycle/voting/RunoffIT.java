@@ -113,6 +113,46 @@ class RunoffIT {
     }
 
     @Test
+    void aTieForTheLastSeatIsFollowedByARunoffForThatSeatWithoutTheActions() {
+        FakeSpace space = users.aSpace();
+        UUID author = space.aMember(5);
+        Map<String, Object> draft = choiceDraft(space.id());
+        draft.put("system", "approval");
+        draft.put(
+                "rules",
+                Map.of(
+                        "ties",
+                        "RUNOFF",
+                        "secret",
+                        "belenios-3.3.0",
+                        "method",
+                        Map.of("seats", "2")));
+        draft.put("actions", List.of(Map.of("kind", "MANUAL", "description", "Tell the court.")));
+        UUID id = created(author, draft);
+        publish(author, id);
+        FakeServiceEvents voting = new FakeServiceEvents(backing);
+
+        voting.electorateReady(id, space.id(), micros());
+        voting.send(
+                "voting-events",
+                UUID.randomUUID(),
+                "result.certified.v1",
+                id,
+                """
+                {"proposalId":"%s","spaceId":"%s","outcome":"SUCCEEDED","result":{"winners":[2],"tied":[1,3]},"certifiedAt":"%s"}\
+                """
+                        .formatted(id, space.id(), micros()));
+
+        JsonPath next = read(runoffOf(id));
+        assertThat(next.getList("choices")).isEqualTo(List.of("Slate", "Reed"));
+        assertThat(next.getMap("rules.method"))
+                .containsEntry("seats", "1")
+                .containsEntry("mostApprovals", "1");
+        assertThat(next.getString("rules.secret")).isEqualTo("belenios-3.3.0");
+        assertThat(next.getList("actions")).isNullOrEmpty();
+    }
+
+    @Test
     void aTieHasNoRunoffWithoutTheRule() {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);

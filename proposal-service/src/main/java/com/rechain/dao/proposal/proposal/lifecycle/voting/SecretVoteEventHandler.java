@@ -1,0 +1,97 @@
+package com.rechain.dao.proposal.proposal.lifecycle.voting;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.event.Event;
+import com.rechain.dao.platform.event.EventHandler;
+import com.rechain.dao.platform.event.EventPayloads;
+import com.rechain.dao.platform.event.PoisonEventException;
+import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
+import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
+import com.rechain.dao.proposal.proposal.state.ProposalStatus;
+import com.rechain.dao.proposal.proposal.state.Transition;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cancels the proposal of a secret vote that cannot have a result, and repeats on proposal-events
+ * that trustees are needed.
+ */
+@ApplicationScoped
+public class SecretVoteEventHandler implements EventHandler {
+    private static final String FAILED = "vote.failed.v1";
+    private static final String NEEDED = "trustees.needed.v1";
+
+    /** Stands for the platform where a person is expected. */
+    private static final UUID PLATFORM = new UUID(0, 0);
+
+    private final ProposalTransitions transitions;
+    private final ProposalEvents events;
+    private final Outbox outbox;
+    private final EventPayloads payloads;
+
+    SecretVoteEventHandler(
+            ProposalTransitions transitions,
+            ProposalEvents events,
+            Outbox outbox,
+            EventPayloads payloads) {
+        this.transitions = transitions;
+        this.events = events;
+        this.outbox = outbox;
+        this.payloads = payloads;
+    }
+
+    /** The fields that are read from {@code vote.failed.v1}. */
+    record VoteFailed(@Nullable UUID proposalId, @Nullable String reason) {}
+
+    /** The fields of both events about trustees. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record TrusteesNeeded(
+            @Nullable UUID spaceId,
+            @Nullable String task,
+            @Nullable List<UUID> userIds,
+            @Nullable UUID proposalId) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of(FAILED, NEEDED);
+    }
+
+    @Override
+    public void handle(Event event) {
+        if (event.type().equals(FAILED)) {
+            cancel(payloads.read(event, VoteFailed.class));
+            return;
+        }
+        TrusteesNeeded needed = payloads.read(event, TrusteesNeeded.class);
+        UUID key = needed.proposalId() == null ? needed.spaceId() : needed.proposalId();
+        if (key == null) {
+            throw new PoisonEventException("it has no spaceId");
+        }
+        outbox.append("trustees.asked.v1", key, needed);
+    }
+
+    private void cancel(VoteFailed failed) {
+        UUID proposalId = failed.proposalId();
+        if (proposalId == null) {
+            throw new PoisonEventException("it has no proposalId");
+        }
+        String reason =
+                "TOO_LARGE".equals(failed.reason())
+                        ? "This space has too many voters, or too much weight, for a secret vote."
+                        : "Too few trustees opened the result of this secret vote in time.";
+        transitions.withLock(
+                proposalId,
+                (proposal, now) -> {
+                    if (proposal.status() != ProposalStatus.PUBLISHED) {
+                        return ProposalTransitions.wrongState(proposal, now);
+                    }
+                    proposal.cancel(PLATFORM, reason, now);
+                    events.canceled(proposal, PLATFORM, reason, now);
+                    return transitions.done(proposal, Transition.CANCELED, now);
+                });
+    }
+}
