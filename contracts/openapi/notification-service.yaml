@@ -208,6 +208,7 @@ components:
       - MODERATION
       - EXECUTION_FAILED
       - MEMBERSHIP_CHANGED
+      - TRUSTEE
     NotificationPage:
       type: object
       required:
@@ -380,6 +381,9 @@ components:
       - UNMUTED
       - WEIGHT
       - ROLE
+      - BEGIN
+      - CONTINUE
+      - OPEN
     Webhook:
       type: object
       required:

@@ -106,7 +106,8 @@ public class Announcer {
                     REPLY,
                     MODERATION,
                     EXECUTION_FAILED,
-                    MEMBERSHIP_CHANGED ->
+                    MEMBERSHIP_CHANGED,
+                    TRUSTEE ->
                     throw new IllegalStateException(
                             announcement.news().kind() + " is told at once, not announced");
         };

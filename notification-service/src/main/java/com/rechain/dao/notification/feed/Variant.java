@@ -29,5 +29,9 @@ public enum Variant {
     UNMUTED,
     // MEMBERSHIP_CHANGED
     WEIGHT,
-    ROLE
+    ROLE,
+    // TRUSTEE
+    BEGIN,
+    CONTINUE,
+    OPEN
 }

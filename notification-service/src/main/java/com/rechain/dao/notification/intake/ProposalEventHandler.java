@@ -138,7 +138,13 @@ public class ProposalEventHandler implements EventHandler {
                 if (proposal.phase() == VotePhase.OPEN) {
                     announce(proposal, NotificationKind.RESULT, Variant.CANCELED);
                 }
-                tellAuthor(event, proposal, Variant.CANCELED, facts.canceledBy(), facts.reason());
+                // The platform is no moderator.
+                if (new UUID(0, 0).equals(facts.canceledBy())) {
+                    tellAuthorOfFailure(proposal, facts.reason());
+                } else {
+                    tellAuthor(
+                            event, proposal, Variant.CANCELED, facts.canceledBy(), facts.reason());
+                }
             }
             case VETOED -> {
                 endedActions.add(proposal.id());
@@ -174,6 +180,19 @@ public class ProposalEventHandler implements EventHandler {
                                 proposal.id())
                         .of(variant)
                         .by(actor)
+                        .because(reason),
+                List.of(proposal.authorId()));
+    }
+
+    /** Under the subject of the announcement, so that an author who could vote is told once. */
+    private void tellAuthorOfFailure(KnownProposal proposal, @Nullable String reason) {
+        notifications.tell(
+                NotificationEvent.ofProposal(
+                                NotificationKind.RESULT,
+                                proposal.id(),
+                                proposal.spaceId(),
+                                proposal.id())
+                        .of(Variant.CANCELED)
                         .because(reason),
                 List.of(proposal.authorId()));
     }

@@ -25,7 +25,9 @@ public enum NotificationKind {
     /** An action of a proposal has failed, in a space that I manage or for a proposal of mine. */
     EXECUTION_FAILED(Timing.AT_ONCE),
     /** Someone else or a proposal has changed my weight or my role. */
-    MEMBERSHIP_CHANGED(Timing.AT_ONCE);
+    MEMBERSHIP_CHANGED(Timing.AT_ONCE),
+    /** I am needed as a trustee of secret votes. */
+    TRUSTEE(Timing.AT_ONCE);
 
     private final Timing mail;
 

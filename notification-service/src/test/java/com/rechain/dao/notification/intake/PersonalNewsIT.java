@@ -148,6 +148,23 @@ class PersonalNewsIT {
     }
 
     @Test
+    void aTrusteeIsAskedToOpenTheResultAndTheAuthorLearnsThatItWasNotOpened() {
+        UUID proposal = UUID.randomUUID();
+        events.published(proposal, space.id(), ada, "Elect the board", Events.inHours(5));
+
+        events.askedToOpen(proposal, space.id(), ben);
+        events.canceled(proposal, space.id(), new UUID(0, 0), "Too few trustees.");
+
+        assertThat(new Inbox(ben).awaitOne("TRUSTEE"))
+                .containsEntry("variant", "OPEN")
+                .containsEntry("proposalTitle", "Elect the board");
+        assertThat(new Inbox(ada).awaitOne("RESULT"))
+                .containsEntry("variant", "CANCELED")
+                .containsEntry("reason", "Too few trustees.");
+        assertThat(new Inbox(ada).of("MODERATION")).isEmpty();
+    }
+
+    @Test
     void notificationsAreReadPageByPageAndMarkedAsRead() {
         for (int i = 0; i < 3; i++) {
             events.invited(space.id(), ada, owner, "Number " + i);

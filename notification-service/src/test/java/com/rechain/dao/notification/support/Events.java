@@ -268,6 +268,17 @@ public final class Events {
                         .formatted(id, spaceId, voterId, castAt));
     }
 
+    public UUID askedToOpen(UUID id, UUID spaceId, UUID trusteeId) {
+        return send(
+                PROPOSALS,
+                "trustees.asked.v1",
+                id,
+                """
+                {"spaceId":"%s","task":"OPEN","userIds":["%s"],"proposalId":"%s"}\
+                """
+                        .formatted(spaceId, trusteeId, id));
+    }
+
     public UUID executionFailed(UUID id, UUID spaceId, String detail) {
         return send(
                 PROPOSALS,

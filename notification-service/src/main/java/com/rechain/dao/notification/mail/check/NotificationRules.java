@@ -30,6 +30,7 @@ final class NotificationRules {
         return switch (news.kind()) {
             case INVITED -> isInvited();
             case JOINED, RESULT, MEMBERSHIP_CHANGED -> reader().isMember();
+            case TRUSTEE -> reader().seesSpace();
             case JOIN_REQUESTED ->
                     reader().isAdmin()
                             && facts.standing(PresentFacts.actor(notification)).requesting();
@@ -93,7 +94,10 @@ final class NotificationRules {
                     GIVEN,
                     TAKEN_BACK,
                     WEIGHT,
-                    ROLE ->
+                    ROLE,
+                    BEGIN,
+                    CONTINUE,
+                    OPEN ->
                     throw new IllegalStateException(news.variant() + " is no act of moderators");
         };
     }

@@ -85,6 +85,9 @@ class MailButtons {
         if (news.kind().asksToVote()) {
             return toProposal(id, "#vote", language, "button.vote");
         }
+        if (news.kind() == NotificationKind.TRUSTEE) {
+            return toProposal(id, "#vote", language, "button.open-result");
+        }
         if (news.commentId() != null) {
             return toProposal(id, "#comment-" + news.commentId(), language, "button.comment");
         }
@@ -109,6 +112,9 @@ class MailButtons {
         String path = "/s/" + space.slug();
         if (news.kind() == NotificationKind.JOIN_REQUESTED) {
             return to(path + "/settings/requests", language, "button.requests");
+        }
+        if (news.kind() == NotificationKind.TRUSTEE) {
+            return to(path + "/settings/trustees", language, "button.trustees");
         }
         if (news.kind() == NotificationKind.MEMBERSHIP_CHANGED) {
             return to(path + "/log?show=mine", language, "button.log");

@@ -66,8 +66,16 @@ public final class ResultText {
         if (hasWinners()) {
             paragraphs.add(
                     text(
-                            bySystem("result.winners"),
+                            decidedBy.equals("SEATS")
+                                    ? "result.winners.stv"
+                                    : bySystem("result.winners"),
                             Map.of("names", labels(result.winners(), MAX_NAMES))));
+            if (decidedBy.equals("SEATS")
+                    && result.tied().stream().noneMatch(result.winners()::contains)
+                    && !result.tied().isEmpty()) {
+                paragraphs.add(
+                        text("result.tied", Map.of("names", labels(result.tied(), MAX_NAMES))));
+            }
         } else if (!isForOrAgainst() && decidedBy.equals("TIE")) {
             paragraphs.add(text("result.tied", Map.of("names", labels(result.tied(), MAX_NAMES))));
         }

@@ -60,6 +60,7 @@ class NotificationRulesTest {
                     MODERATION       | COMMENT_TAKEN_DOWN | public             | none
                     MODERATION       | CANCELED           | public             | none
                     MEMBERSHIP_CHANGED | WEIGHT           | MEMBER             | public
+                    TRUSTEE          | OPEN               | public             | none
                     EXECUTION_FAILED |                    | ADMIN              | MEMBER
                     EXECUTION_FAILED |                    | public author      | author
                     """)
