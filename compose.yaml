@@ -132,6 +132,8 @@ x-voting: &voting
   DAO_OUTBOX_RELAYS:
   DAO_PUBLIC_LOG_SECRET:
   DAO_PUBLIC_LOG_WITNESSES:
+  DAO_SECRET_BALLOTS_SECRETS:
+  DAO_SECRET_BALLOTS_CHECKERS:
 
 x-notifications: &notifications
   DAO_DB_PRIMARY_URL: jdbc:mysql://mysql-primary:3306/notifications

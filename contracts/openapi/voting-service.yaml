@@ -34,6 +34,17 @@ components:
       - $ref: "#/components/schemas/ApprovedOptions"
       - $ref: "#/components/schemas/Ranking"
       - $ref: "#/components/schemas/Points"
+      - $ref: "#/components/schemas/EncryptedChoice"
+    EncryptedChoice:
+      type: object
+      required:
+      - encrypted
+      description: "Stands for the choice of a secret ballot, which only its voter\
+        \ knows"
+      properties:
+        encrypted:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the encrypted ballot
     OneOption:
       type: integer
       examples:
@@ -129,7 +140,7 @@ components:
       - outcome
       description: "The certified result. resultHash is the SHA-256 of its canonical\
         \ form (RFC 8785). How a system came to its scores stands in rounds, pairs,\
-        \ paths, dropped or spending."
+        \ paths, dropped, spending or election."
       properties:
         proposalId:
           type: string
@@ -344,6 +355,24 @@ components:
                 $ref: "#/components/schemas/TieBreak"
           description: "budget: the options in the order in which they were offered\
             \ it"
+        election:
+          type: object
+          required:
+          - seats
+          - blank
+          - tooFew
+          description: "approval with seats: how the seats were filled"
+          properties:
+            seats:
+              type: integer
+            blank:
+              $ref: "#/components/schemas/WholeNumber"
+              description: The weight of the blank ballots
+            tooFew:
+              type: array
+              items:
+                type: integer
+              description: Candidates without a vote or below a threshold
         quorum:
           $ref: "#/components/schemas/ResultBar"
         approval:
@@ -806,6 +835,18 @@ components:
           type: string
         outcome:
           $ref: "#/components/schemas/Outcome"
+    BallotCredential:
+      type: object
+      required:
+      - election
+      - credential
+      properties:
+        election:
+          type: string
+          description: "The election of Belenios 3.3.0, byte for byte"
+        credential:
+          type: string
+          description: Signs my ballot
     BallotPreview:
       type: object
       required:
@@ -837,11 +878,10 @@ components:
           $ref: "#/components/schemas/VoteState"
     BallotRequest:
       type: object
-      required:
-      - choice
       properties:
         choice:
           $ref: "#/components/schemas/Choice"
+          description: "Required, unless the vote is secret"
         reason:
           type:
           - string
@@ -850,6 +890,10 @@ components:
           - The benches are needed first.
           maxLength: 5000
           description: Why; public with the ballot
+        encrypted:
+          type: string
+          description: "Only for a secret vote, in place of choice and reason: the\
+            \ encrypted ballot, as docs/formats/secret-ballots.md describes it"
     BallotStatus:
       type: object
       required:
@@ -892,6 +936,24 @@ components:
           description: The required value on the same scale
         reached:
           type: boolean
+    CeremonyRequest:
+      type: object
+      required:
+      - round
+      - message
+      properties:
+        round:
+          $ref: "#/components/schemas/CeremonyRound"
+        message:
+          type: string
+          maxLength: 32000
+          description: "The cert, polynomial or voutput of Belenios 3.3.0, as JSON"
+    CeremonyRound:
+      type: string
+      enum:
+      - CERTIFICATE
+      - POLYNOMIAL
+      - SHARE
     DecidedBy:
       type: string
       enum:
@@ -909,6 +971,14 @@ components:
       - LEAD
       - SEATS
       - BUDGET
+    DecryptionRequest:
+      type: object
+      required:
+      - decryption
+      properties:
+        decryption:
+          type: string
+          description: "The partial decryption of Belenios 3.3.0, byte for byte"
     Electorate:
       type: object
       required:
@@ -1049,6 +1119,16 @@ components:
       format: date-time
       examples:
       - 2022-03-10T16:15:50Z
+    KeyHolder:
+      type: object
+      required:
+      - userId
+      - hasOpened
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        hasOpened:
+          type: boolean
     ListedVoter:
       type: object
       required:
@@ -1434,6 +1514,48 @@ components:
           $ref: "#/components/schemas/DecimalNumber"
           description: "The share of the weight cast, rounded to six decimals for\
             \ display"
+    SecretStep:
+      type: string
+      enum:
+      - VOTING
+      - ADDING
+      - AWAITING_TRUSTEES
+      - OPENED
+      - CANCELED
+    SecretVote:
+      type: object
+      required:
+      - step
+      - ballots
+      - voters
+      - trustees
+      - threshold
+      - openBy
+      properties:
+        step:
+          $ref: "#/components/schemas/SecretStep"
+        ballots:
+          type: integer
+          format: int64
+          description: The number of ballots that count
+        voters:
+          type: integer
+          format: int64
+          description: The size of the electorate
+        trustees:
+          type: array
+          items:
+            $ref: "#/components/schemas/KeyHolder"
+          description: "The trustees, by their seats; none if the server alone holds\
+            \ the key"
+        threshold:
+          type: integer
+          format: int32
+          description: How many of them must open the result
+        openBy:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: The vote is canceled if its result is not opened by then
     TallyView:
       type: object
       required:
@@ -1492,6 +1614,112 @@ components:
           - "null"
           format: int32
           description: "The option with the highest score, if there is one"
+    Trustee:
+      type: object
+      required:
+      - userId
+      - hasSent
+      - hasLeft
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
+        hasSent:
+          type: boolean
+          description: Whether the message of the present round is there
+        hasLeft:
+          type: boolean
+          description: Whether the trustee is no longer a member of the space
+    TrusteeGroup:
+      type: object
+      required:
+      - id
+      - threshold
+      - namedBy
+      - namedAt
+      - round
+      - trustees
+      - certificates
+      - polynomials
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        threshold:
+          type: integer
+          format: int32
+          description: How many must open a result
+        namedBy:
+          $ref: "#/components/schemas/UUID"
+        namedAt:
+          $ref: "#/components/schemas/Instant"
+        round:
+          description: Null when the ceremony is over
+          anyOf:
+          - $ref: "#/components/schemas/CeremonyRound"
+            type: string
+          - type: "null"
+        trustees:
+          type: array
+          items:
+            $ref: "#/components/schemas/Trustee"
+          description: By their seats
+        certificates:
+          type: array
+          items:
+            type: string
+          description: "The messages of the first round, once all are there"
+        polynomials:
+          type: array
+          items:
+            type: string
+          description: "Those of the second round; only for the trustees themselves,\
+            \ during the third"
+    TrusteeShare:
+      type: object
+      required:
+      - share
+      properties:
+        share:
+          type: string
+          description: Encrypted; only the trustee's code opens it
+    Trustees:
+      type: object
+      required:
+      - ready
+      - forming
+      properties:
+        ready:
+          description: Those who hold the key of secret votes that open now; null
+            if the server alone does
+          anyOf:
+          - $ref: "#/components/schemas/TrusteeGroup"
+            type: object
+          - type: "null"
+        forming:
+          description: Those whose ceremony is not over
+          anyOf:
+          - $ref: "#/components/schemas/TrusteeGroup"
+            type: object
+          - type: "null"
+    TrusteesRequest:
+      type: object
+      required:
+      - userIds
+      - threshold
+      properties:
+        userIds:
+          type: array
+          maxItems: 9
+          minItems: 2
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: Members of the space
+        threshold:
+          type: integer
+          format: int32
+          description: How many of them must open a result
+          minimum: 2
     UUID:
       type: string
       format: uuid
@@ -1689,6 +1917,7 @@ components:
           - idempotency-key-reused
           - internal-error
           - invalid-ballot
+          - invalid-trustee-message
           - malformed-request
           - method-not-allowed
           - no-result
@@ -1702,6 +1931,7 @@ components:
           - request-timeout
           - result-not-ready
           - result-sealed
+          - secret-vote
           - state-conflict
           - too-many-requests
           - unauthenticated
@@ -1741,6 +1971,7 @@ components:
       bearerFormat: JWT
 tags:
 - name: log
+- name: trustees
 - name: votes
 paths:
   /api/v1/proposals/{id}/ballot:
@@ -2185,6 +2416,22 @@ paths:
                     detail: Explains what is wrong with this request.
                     code: idempotency-key-reused
                     traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: too many secret ballots wait for their\
+            \ check; repeat the same request after Retry-After"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
+                    traceId: 0af7651916cd43dd8448eb211c80319c
         "500":
           description: "internal-error: it was not stored"
           content:
@@ -2214,6 +2461,109 @@ paths:
                     status: 503
                     detail: Explains what is wrong with this request.
                     code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/ballot/credential:
+    get:
+      summary: What I need to encrypt my ballot in a secret vote
+      operationId: myCredential
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The election and my credential
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BallotCredential"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "not-eligible: no weight in the frozen electorate"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-eligible:
+                  value:
+                    type: urn:rechain-dao:problem:not-eligible
+                    title: You have no vote on this proposal
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: not-eligible
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: the vote is not secret, has not opened, or\
+            \ has ended"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
                     traceId: 0af7651916cd43dd8448eb211c80319c
         default:
           description: Any other error
@@ -2457,7 +2807,8 @@ paths:
       description: "The current ballot of each voter, with its reason and weight,\
         \ sorted by each voter's first ballot: a replaced ballot keeps its place.\
         \ If the rules hide the tally, ballots are hidden too, until the vote is closed\
-        \ or canceled."
+        \ or canceled. Those of a secret vote are listed at all times, without their\
+        \ choices."
       operationId: ballots
       tags:
       - votes
@@ -2827,6 +3178,102 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/ballots/export/encrypted-archive:
+    get:
+      summary: The archive of a secret vote whose totals are still encrypted
+      description: "Trustees check it before they decrypt. Its result.json has no\
+        \ count, and its outcome is TALLYING."
+      operationId: exportEncryptedArchive
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - description: The size of an earlier checkpoint
+        name: since
+        in: query
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
+      responses:
+        "200":
+          description: The archive
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: the vote does not wait for trustees"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the totals are not in the log yet; repeat the\
+            \ request after Retry-After"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /api/v1/proposals/{id}/ballots/export/vote-file:
     get:
       summary: A closed vote as a vote file
@@ -2895,6 +3342,21 @@ paths:
                     status: 404
                     detail: Explains what is wrong with this request.
                     code: no-result
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "secret-vote: no ballot can be read"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                secret-vote:
+                  value:
+                    type: urn:rechain-dao:problem:secret-vote
+                    title: The ballots of this vote are secret
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: secret-vote
                     traceId: 0af7651916cd43dd8448eb211c80319c
         "423":
           description: "result-sealed: hidden until voting closes, and not certified\
@@ -4127,6 +4589,305 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/secret:
+    get:
+      summary: "Who holds the key of a secret vote, its turnout, and who has still\
+        \ to open its result"
+      operationId: secretVote
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The state
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SecretVote"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, you may not see it, or it is\
+            \ no secret vote that has opened"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/proposals/{id}/secret/decryption:
+    put:
+      summary: Sends my part of decrypting the totals
+      description: "Check the encrypted archive first, as `./dao secret open` does.\
+        \ The result follows within seconds once enough trustees have sent theirs."
+      operationId: openResult
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DecryptionRequest"
+        required: true
+      responses:
+        "204":
+          description: "It is stored, or no longer needed"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no trustee of this vote"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, you may not see it, or it is\
+            \ no secret vote that has opened"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: the totals are not added up yet, or the vote\
+            \ was canceled"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: invalid-trustee-message
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-trustee-message:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-trustee-message
+                    title: "A trustee's message does not have its form, or its proof\
+                      \ is false"
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: invalid-trustee-message
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/proposals/{id}/secret/share:
+    get:
+      summary: "My encrypted share of the key, as a trustee of this vote"
+      operationId: myShare
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The share
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TrusteeShare"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no trustee of this vote"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, you may not see it, or it is\
+            \ no secret vote that has opened"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
   /api/v1/proposals/{id}/stream:
     get:
       summary: Watch how the vote stands
@@ -4317,6 +5078,531 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+  /api/v1/spaces/{spaceId}/trustees:
+    get:
+      summary: "The trustees of a space, and how far their ceremony is"
+      operationId: trustees
+      tags:
+      - trustees
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The trustees
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Trustees"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: forbidden
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space, or you are no member of it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    put:
+      summary: "Names trustees, and asks them to make their key"
+      description: It ends an unfinished ceremony. The present trustees stay until
+        the new one is over.
+      operationId: nameTrustees
+      tags:
+      - trustees
+      parameters:
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TrusteesRequest"
+        required: true
+      responses:
+        "200":
+          description: The trustees
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Trustees"
+        "400":
+          description: "malformed-request: the people are not different members, or\
+            \ fewer than the threshold"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no owner or admin"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space, or you are no member of it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{spaceId}/trustees/{groupId}:
+    delete:
+      summary: "Dismisses trustees, or ends their ceremony"
+      description: Votes that have opened still need them.
+      operationId: dismissTrustees
+      tags:
+      - trustees
+      parameters:
+      - name: groupId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The trustees
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Trustees"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no owner or admin"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space, or you are no member of it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{spaceId}/trustees/{groupId}/message:
+    put:
+      summary: Sends my message of the present round
+      operationId: sendCeremonyMessage
+      tags:
+      - trustees
+      parameters:
+      - name: groupId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CeremonyRequest"
+        required: true
+      responses:
+        "200":
+          description: The trustees
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Trustees"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are not one of these trustees"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space, or you are no member of it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: it is another round, or you have sent another\
+            \ message in it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "422":
+          description: invalid-trustee-message
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invalid-trustee-message:
+                  value:
+                    type: urn:rechain-dao:problem:invalid-trustee-message
+                    title: "A trustee's message does not have its form, or its proof\
+                      \ is false"
+                    status: 422
+                    detail: Explains what is wrong with this request.
+                    code: invalid-trustee-message
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
   /api/v1/users/me/ballots:
     get:
       summary: "My ballots on all proposals as they stand, newest first, with their\

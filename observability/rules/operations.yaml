@@ -28,6 +28,15 @@ groups:
           summary: A witness does not cosign the public log
           description: "{{ $value }} witnesses do not cosign. The log of voting-service says why."
           runbook: docs/runbooks/public-log.md
+      - alert: DaoSecretVoteStuck
+        expr: sum(increase(dao_secret_closing_failures_total[5m])) > 0
+        for: 10m
+        labels:
+          severity: page
+        annotations:
+          summary: A secret vote gets no result
+          description: Adding up or decrypting it fails again and again. The log of voting-service says why.
+          runbook: docs/runbooks/secret-votes.md
       - alert: DaoVotesTurnedAway
         expr: sum(rate(dao_ballots_total{outcome=~"overloaded|unavailable"}[5m])) > 0
         for: 2m

@@ -70,6 +70,28 @@ tests:
           - labels: '{severity="ticket"}'
             value: 1
 
+  - name: decrypting fails once
+    interval: 1m
+    input_series:
+      - series: dao_secret_closing_failures_total{application="voting-service", instance="v:9000"}
+        values: 0x15 1x5
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoSecretVoteStuck", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+
+  - name: decrypting keeps failing
+    interval: 1m
+    input_series:
+      - series: dao_secret_closing_failures_total{application="voting-service", instance="v:9000"}
+        values: 0+1x20
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoSecretVoteStuck", alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{severity="page"}'
+            value: 1
+
   - name: ballots are accepted and repeated
     interval: 1m
     input_series:

@@ -32,6 +32,13 @@ components:
       - $ref: "#/components/schemas/ApprovedOptions"
       - $ref: "#/components/schemas/Ranking"
       - $ref: "#/components/schemas/Points"
+      - $ref: "#/components/schemas/EncryptedChoice"
+    EncryptedChoice:
+      description: Stands for the choice of a secret ballot, which only its voter knows
+      type: object
+      required: [encrypted]
+      properties:
+        encrypted: {$ref: "#/components/schemas/Sha256", description: Of the encrypted ballot}
     OneOption:
       description: >-
         basic and optimistic: 1 for, 2 against, 3 abstain, and with a veto 4 against with veto. single-choice: any option.
@@ -72,7 +79,7 @@ components:
     ResultDocument:
       description: >-
         The certified result. resultHash is the SHA-256 of its canonical form (RFC 8785). How a system came to its scores
-        stands in rounds, pairs, paths, dropped or spending.
+        stands in rounds, pairs, paths, dropped, spending or election.
       type: object
       required: [proposalId, spaceId, startsAt, endsAt, scheduledEndsAt, system, rulesHash, electorateRoot, eligible, cast,
         scores, quorum, winners, tied, outcome]
@@ -186,6 +193,14 @@ components:
               left: {$ref: "#/components/schemas/WholeNumber", description: What there was to spend}
               answer: {$ref: "#/components/schemas/Funding"}
               tieBreak: {$ref: "#/components/schemas/TieBreak"}
+        election:
+          description: "approval with seats: how the seats were filled"
+          type: object
+          required: [seats, blank, tooFew]
+          properties:
+            seats: {type: integer}
+            blank: {$ref: "#/components/schemas/WholeNumber", description: The weight of the blank ballots}
+            tooFew: {type: array, items: {type: integer}, description: Candidates without a vote or below a threshold}
         quorum: {$ref: "#/components/schemas/ResultBar"}
         approval: {$ref: "#/components/schemas/ResultBar"}
         minimumApproval: {$ref: "#/components/schemas/ResultBar"}

@@ -10,7 +10,10 @@ public enum VotingProblem implements ProblemType {
     NO_WEIGHT_LEFT(409, "Everyone who delegated weight to you has voted in person"),
     ALREADY_VOTED(409, "Your ballot on this proposal cannot be changed"),
     WITHDRAWAL_NOT_ALLOWED(409, "The rules of this proposal do not allow withdrawing a ballot"),
+    SECRET_VOTE(409, "The ballots of this vote are secret"),
     INVALID_BALLOT(422, "The ballot breaks a rule of its voting system"),
+    INVALID_TRUSTEE_MESSAGE(
+            422, "A trustee's message does not have its form, or its proof is false"),
     RESULT_SEALED(423, "Hidden until voting closes");
 
     private final int status;

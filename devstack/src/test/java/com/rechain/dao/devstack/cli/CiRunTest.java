@@ -34,6 +34,7 @@ class CiRunTest {
         script(root.resolve("dao"), "echo \"$*\" >>calls");
         Path tests = Files.createDirectories(root.resolve("voting-service/src/test"));
         script(tests.resolve("install-log-peers"), "true");
+        script(tests.resolve("install-belenios-tool"), "true");
         for (String program : PRESENT.split(" ", -1)) {
             script(bin.resolve(program), "true");
         }

@@ -82,6 +82,8 @@ public final class PublicRoutes {
                                 .with(Priority.EXPORT)
                                 .unshared(),
                         readOnly("/api/v1/proposals/*/tally", VOTING),
+                        plain("/api/v1/proposals/*/secret/**", VOTING).unshared(),
+                        plain("/api/v1/spaces/*/trustees/**", VOTING).unshared(),
                         readOnly("/api/v1/proposals/*/result", VOTING),
                         readOnly("/api/v1/proposals/*/result/export", VOTING)
                                 .with(Priority.EXPORT)

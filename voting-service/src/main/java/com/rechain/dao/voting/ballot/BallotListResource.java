@@ -63,7 +63,7 @@ public class BallotListResource {
             description =
                     "The current ballot of each voter, with its reason and weight, sorted by each voter's first ballot: a replaced ballot"
                             + " keeps its place. If the rules hide the tally, ballots are hidden too, until the vote is closed or"
-                            + " canceled.")
+                            + " canceled. Those of a secret vote are listed at all times, without their choices.")
     @APIResponse(
             responseCode = "200",
             description = "A page of ballots",
@@ -82,7 +82,7 @@ public class BallotListResource {
             return BoxResponses.noProposal();
         }
         return sealCheck
-                .refusal(box.get(), "list of ballots")
+                .refusalOfBallots(box.get())
                 .map(ProblemResponses::of)
                 .orElseGet(() -> page(box.get(), size, cursor));
     }

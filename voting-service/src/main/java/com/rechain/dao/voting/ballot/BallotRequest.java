@@ -9,8 +9,11 @@ import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.rules.Rules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +24,23 @@ import org.jspecify.annotations.Nullable;
  * @param choice its form depends on the voting system; for basic and single choice it is the number
  *     of an option, from 1
  * @param reason at most 5,000 characters; public with the ballot
+ * @param encrypted in place of both, for a secret vote
  */
 public record BallotRequest(
-        @Schema(ref = "Choice", required = true) JsonNode choice,
+        @Schema(ref = "Choice", description = "Required, unless the vote is secret")
+                JsonNode choice,
         @Schema(
                         nullable = true,
                         maxLength = 5000,
                         description = "Why; public with the ballot",
                         examples = "The benches are needed first.")
-                @Nullable String reason) {
+                @Nullable String reason,
+        @Schema(
+                        description =
+                                "Only for a secret vote, in place of choice and reason: the encrypted ballot, as docs/formats/secret-ballots.md describes it")
+                @Nullable String encrypted) {
+
+    private static final Set<String> FIELDS = Set.of("choice", "reason", "encrypted");
     private static final TextRule REASON = TextRule.lines(0, 5_000);
     private static final String NOT_WELL_FORMED = "The ballot does not have the expected form.";
 
@@ -58,22 +69,56 @@ public record BallotRequest(
         List<FieldError> errors = new ArrayList<>();
         json.fieldNames()
                 .forEachRemaining(name -> {
-                    if (!name.equals("choice") && !name.equals("reason")) {
+                    if (!FIELDS.contains(name)) {
                         errors.add(
                                 new FieldError(
                                         name,
                                         "known-field",
-                                        "There is no such field. Send only choice and reason."));
+                                        "There is no such field. Send only choice and reason, or encrypted."));
                     }
                 });
-        if (!json.has("choice")) {
+        if (json.has("encrypted") && !json.path("encrypted").isTextual()) {
+            errors.add(
+                    new FieldError(
+                            "encrypted",
+                            "string",
+                            "Send the encrypted ballot as one string, so that its bytes stay as they are."));
+        }
+        if (!json.has("choice") && !json.has("encrypted")) {
             errors.add(new FieldError("choice", "required", "Send a choice."));
         }
         String reason = reason(json.path("reason"), errors);
         if (!errors.isEmpty()) {
             throw malformed(NOT_WELL_FORMED, errors);
         }
-        return new BallotRequest(json.get("choice"), reason);
+        return new BallotRequest(json.path("choice"), reason, json.path("encrypted").textValue());
+    }
+
+    /** What is wrong if this is not the kind of ballot that a vote takes. */
+    Optional<Fault> unfitFor(Rules rules) {
+        if (!rules.isSecret()) {
+            return encrypted == null
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Fault(
+                                    "encrypted",
+                                    "open-vote",
+                                    "This vote is not secret. Send a choice."));
+        }
+        if (encrypted == null || !choice.isMissingNode()) {
+            return Optional.of(
+                    new Fault(
+                            "choice",
+                            "secret-vote",
+                            "This vote is secret. Send only an encrypted ballot; ./dao secret vote makes one."));
+        }
+        return reason == null
+                ? Optional.empty()
+                : Optional.of(
+                        new Fault(
+                                "reason",
+                                "secret-vote",
+                                "A secret ballot has no reason, because that would tell the choice."));
     }
 
     private static @Nullable String reason(JsonNode reason, List<FieldError> errors) {

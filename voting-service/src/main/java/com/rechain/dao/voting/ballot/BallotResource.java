@@ -122,6 +122,10 @@ public class BallotResource {
     @APIResponse(
             responseCode = "422",
             description = "invalid-ballot, with field and rule; idempotency-key-reused")
+    @APIResponse(
+            responseCode = "429",
+            description =
+                    "too-many-requests: too many secret ballots wait for their check; repeat the same request after Retry-After")
     @APIResponse(responseCode = "500", description = "internal-error: it was not stored")
     @APIResponse(
             responseCode = "503",
@@ -161,6 +165,7 @@ public class BallotResource {
     private Response response(SubmitOutcome outcome) {
         return switch (outcome) {
             case SubmitOutcome.Invalid(Fault broken) -> responses.invalid(broken);
+            case SubmitOutcome.Busy _ -> responses.busy();
             case SubmitOutcome.Decided(CastResponse response) -> responses.of(response);
         };
     }

@@ -112,6 +112,14 @@ public class BallotResponses {
                         .because(broken.place(), broken.rule(), broken.message()));
     }
 
+    Response busy() {
+        return problem(
+                PlatformProblem.TOO_MANY_REQUESTS
+                        .with(
+                                "Too many secret ballots are being checked. Yours was not stored. Send it again.")
+                        .retryAfter(RETRY_AFTER));
+    }
+
     Response noBallot() {
         return problem(PlatformProblem.NOT_FOUND.with("You have cast no ballot on this proposal."));
     }

@@ -6,9 +6,12 @@ import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.voting.ballot.SubmitOutcome.Decided;
 import com.rechain.dao.voting.ballot.SubmitOutcome.Invalid;
+import com.rechain.dao.voting.ballot.secret.CheckOutcome;
+import com.rechain.dao.voting.ballot.secret.SecretBallotCheck;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
@@ -18,6 +21,7 @@ import com.rechain.dao.voting.electorate.Voter;
 import com.rechain.dao.voting.electorate.invitee.InviteeOutcome;
 import com.rechain.dao.voting.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.tally.TallyAnnouncer;
+import com.rechain.dao.voting.writer.cast.CastOutcome;
 import com.rechain.dao.voting.writer.cast.CastOutcome.Accepted;
 import com.rechain.dao.voting.writer.cast.CastOutcome.Replaced;
 import com.rechain.dao.voting.writer.cast.CastResponse;
@@ -42,6 +46,7 @@ public class BallotService {
     private static final String OPERATION = "PUT ballot";
 
     private final InviteeBallotWriter writer;
+    private final SecretBallotCheck secrets;
     private final TallyAnnouncer announcer;
     private final VoteChanges changes;
     private final BallotReads ballots;
@@ -52,6 +57,7 @@ public class BallotService {
 
     BallotService(
             InviteeBallotWriter writer,
+            SecretBallotCheck secrets,
             TallyAnnouncer announcer,
             VoteChanges changes,
             BallotReads ballots,
@@ -60,6 +66,7 @@ public class BallotService {
             Primary primary,
             Clock clock) {
         this.writer = writer;
+        this.secrets = secrets;
         this.announcer = announcer;
         this.changes = changes;
         this.ballots = ballots;
@@ -77,15 +84,46 @@ public class BallotService {
      */
     public CompletionStage<SubmitOutcome> submit(
             Box box, UUID voterId, BallotRequest request, @Nullable String key, boolean byLink) {
+        Optional<Fault> unfit = request.unfitFor(box.rules());
+        if (unfit.isPresent()) {
+            return CompletableFuture.completedStage(new Invalid(unfit.get()));
+        }
+        String encrypted = request.encrypted();
+        if (encrypted != null) {
+            KeyedRequest keyed =
+                    keyed(box, voterId, EncryptedChoice.of(encrypted).canonical(), null, key);
+            SubmittedBallot cast =
+                    SubmittedBallot.secret(
+                            box, voterId, encrypted, clock.instant(), keyed, traceparent());
+            return submitSecret(byLink ? cast.withLink() : cast, encrypted);
+        }
         return switch (box.check(request.choice())) {
             case BallotCheck.Invalid(Fault broken) ->
                     CompletableFuture.completedStage(new Invalid(broken));
             case BallotCheck.Valid(Choice choice) -> {
                 SubmittedBallot cast = cast(box, voterId, choice, request.reason(), key);
-                yield writer.cast(byLink ? cast.withLink() : cast)
-                        .thenApply(response -> decided(box, response));
+                yield write(byLink ? cast.withLink() : cast);
             }
         };
+    }
+
+    private CompletionStage<SubmitOutcome> submitSecret(SubmittedBallot cast, String text) {
+        return secrets.check(cast, text)
+                .thenCompose(outcome ->
+                        switch (outcome) {
+                            case CheckOutcome.Valid _ -> write(cast);
+                            case CheckOutcome.Invalid(Fault broken) ->
+                                    CompletableFuture.completedStage(new Invalid(broken));
+                            case CheckOutcome.Busy _ ->
+                                    CompletableFuture.completedStage(new SubmitOutcome.Busy());
+                            case CheckOutcome.Refused(CastOutcome why) ->
+                                    CompletableFuture.completedStage(
+                                            new Decided(CastResponse.of(why)));
+                        });
+    }
+
+    private CompletionStage<SubmitOutcome> write(SubmittedBallot cast) {
+        return writer.cast(cast).thenApply(response -> decided(cast.box(), response));
     }
 
     private SubmitOutcome decided(Box box, CastResponse response) {
@@ -101,6 +139,13 @@ public class BallotService {
 
     /** What would happen if this ballot were cast now. Writes nothing; the result may change. */
     public PreviewOutcome preview(Box box, UUID voterId, BallotRequest request) {
+        if (box.rules().isSecret()) {
+            return new PreviewOutcome.Invalid(
+                    new Fault(
+                            "choice",
+                            "secret-vote",
+                            "This vote is secret, so it has no preview. Never send its choice."));
+        }
         return switch (box.check(request.choice())) {
             case BallotCheck.Invalid(Fault broken) -> new PreviewOutcome.Invalid(broken);
             case BallotCheck.Valid(Choice choice) -> {
@@ -140,22 +185,22 @@ public class BallotService {
                 choice,
                 reason,
                 clock.instant(),
-                keyed(box, voterId, choice, reason, key),
-                CurrentTrace.find().map(TraceContext::traceparent).orElse(null));
+                keyed(box, voterId, choice.canonical(), reason, key),
+                traceparent());
+    }
+
+    private static @Nullable String traceparent() {
+        return CurrentTrace.find().map(TraceContext::traceparent).orElse(null);
     }
 
     private static @Nullable KeyedRequest keyed(
-            Box box, UUID voterId, Choice choice, @Nullable String reason, @Nullable String key) {
+            Box box, UUID voterId, String choice, @Nullable String reason, @Nullable String key) {
         if (key == null) {
             return null;
         }
         IdempotentRequest request =
                 IdempotentRequest.of(
-                        box.proposalId(),
-                        voterId,
-                        key,
-                        OPERATION,
-                        Arrays.asList(choice.canonical(), reason));
+                        box.proposalId(), voterId, key, OPERATION, Arrays.asList(choice, reason));
         return new KeyedRequest(
                 box.proposalId(), voterId, key, HexFormat.of().formatHex(request.hash()));
     }

@@ -4,16 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
+import com.rechain.dao.tally.ballot.PatternTally;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.ballot.WeightedPatternTally;
+import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.Visibility;
+import com.rechain.dao.tally.secret.SecretVote;
+import com.rechain.dao.tally.system.SummedSystem;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 
@@ -35,6 +44,9 @@ public record Box(
 
     /** The length of a counter's key in the database, minus the length of a weight. */
     private static final int LONGEST_CHOICE = 2_500;
+
+    /** The one counter of a secret vote. It counts only the turnout. */
+    public static final String SECRET_COUNTER = new EncryptedChoice("").canonical();
 
     public Box {
         choices = List.copyOf(choices);
@@ -81,8 +93,29 @@ public record Box(
         return check;
     }
 
+    public SecretVote secretVote() {
+        return new SecretVote(proposalId, rules, choices.size());
+    }
+
+    public Tally emptyTally() {
+        return rules.isSecret() ? new PatternTally() : system().emptyTally(choices.size());
+    }
+
+    /** A secret vote can be asked only for a quorum that counts the turnout. */
+    public boolean hasQuorum(Tally tally, Eligible eligible) {
+        return (rules.isSecret()
+                        ? Arithmetic.quorum(
+                                rules.quorum(),
+                                Measures.ofLeader(tally.total(), Rational.ZERO, eligible))
+                        : system().quorum(tally, rules, eligible))
+                .holds();
+    }
+
     /** The key of the counter for a ballot. */
     public String counter(String choice, BigInteger weight) {
+        if (rules.isSecret()) {
+            return SECRET_COUNTER;
+        }
         return system().countsByWeight()
                 ? WeightedPatternTally.counter(valid(choice), weight)
                 : choice;
@@ -93,8 +126,14 @@ public record Box(
         return valid(StrictJson.parse(stored).orElseThrow());
     }
 
-    /** Reads a stored choice that is already parsed. */
+    /**
+     * Reads a stored choice that is already parsed. Until it is decrypted, a secret one counts for
+     * no option.
+     */
     public Choice valid(JsonNode stored) {
+        if (rules.isSecret()) {
+            return new Choice.Approved(Collections.emptySortedSet());
+        }
         return switch (check(stored)) {
             case BallotCheck.Valid(var choice) -> choice;
             case BallotCheck.Invalid(var broken) ->
@@ -105,6 +144,13 @@ public record Box(
 
     public Decision decide(Tally tally, Eligible eligible) {
         return system().decide(tally, choices.size(), rules, eligible);
+    }
+
+    /**
+     * @param totals as they were decrypted
+     */
+    public Decision decideSecret(List<BigInteger> totals, Count cast, Eligible eligible) {
+        return SummedSystem.of(rules).decide(secretVote().sums(totals, cast), rules, eligible);
     }
 
     /** The scale of its scores. Numbers of victories have none, and points have no unit. */

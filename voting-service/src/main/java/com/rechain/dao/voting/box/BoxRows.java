@@ -40,12 +40,11 @@ public final class BoxRows {
             "UPDATE box SET ends_at = ?, moved_because = ? WHERE proposal_id = ? AND state ="
                     + " 'OPEN'";
     private static final String CLOSE =
-            "UPDATE box SET state = 'CLOSED', outcome = ? WHERE proposal_id = ? AND state ="
-                    + " 'TALLYING'";
+            "UPDATE box SET state = 'CLOSED', outcome = ? WHERE proposal_id = ? AND state IN ('TALLYING', 'DECRYPTING')";
     private static final String CANCEL =
             """
             UPDATE box SET state = 'CANCELED'
-            WHERE proposal_id = ? AND state IN ('WAITING', 'OPEN', 'TALLYING', 'HELD')\
+            WHERE proposal_id = ? AND state IN ('WAITING', 'OPEN', 'TALLYING', 'DECRYPTING', 'HELD')\
             """;
     private static final String ADD_TITLE =
             "UPDATE box SET title = ? WHERE proposal_id = ? AND title IS NULL";
@@ -150,7 +149,7 @@ public final class BoxRows {
         }
     }
 
-    /** Closes a box in state TALLYING; returns false if it is in another state. */
+    /** Closes a box whose ballots are final; returns false if it is in another state. */
     public static boolean close(Connection connection, UUID proposalId, String outcome)
             throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(CLOSE)) {

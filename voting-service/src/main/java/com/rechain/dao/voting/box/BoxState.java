@@ -11,6 +11,8 @@ public enum BoxState {
     OPEN,
     /** Ballots are no longer accepted; they are being recounted. */
     TALLYING,
+    /** The ballots of a secret vote are final; their totals are being added up and decrypted. */
+    DECRYPTING,
     /** The result is certified. */
     CLOSED,
     /**

@@ -14,6 +14,9 @@ public final class ChoiceText {
      * {@code >} is between ranks and {@code =} within a rank; a dash is a skipped rank.
      */
     public static String of(Box box, String stored) {
+        if (box.rules().isSecret()) {
+            return "secret";
+        }
         List<String> names = box.choices();
         return switch (box.valid(stored)) {
             case Choice.Option(int option) -> name(names, option);

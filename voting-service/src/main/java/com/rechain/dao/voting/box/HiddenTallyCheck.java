@@ -23,12 +23,33 @@ public class HiddenTallyCheck {
             return Optional.empty();
         }
         Optional<BoxStatus> row = boxes.status(box.proposalId());
+        if (box.rules().isSecret()
+                && row.filter(found -> found.state() == BoxState.CANCELED).isPresent()) {
+            return Optional.of(
+                    VotingProblem.RESULT_SEALED.with(
+                            "This secret vote was canceled, so its ballots are never decrypted."));
+        }
+        if (box.rules().isSecret()
+                && row.filter(found -> found.state() == BoxState.DECRYPTING).isPresent()) {
+            return Optional.of(
+                    VotingProblem.RESULT_SEALED.with(
+                            "Voting has closed. The %s will be shown once the totals are decrypted."
+                                    .formatted(what)));
+        }
         return row.filter(BoxStatus::isUnsealed).isPresent()
                 ? Optional.empty()
                 : Optional.of(
                         VotingProblem.RESULT_SEALED.with(
                                 reason(row.map(found -> found.phaseAt(clock.instant())))
                                         .formatted(what)));
+    }
+
+    /**
+     * The same for the list of ballots. That of a secret vote shows no choice, so it is never
+     * hidden.
+     */
+    public Optional<Problem> refusalOfBallots(Box box) {
+        return box.rules().isSecret() ? Optional.empty() : refusal(box, "list of ballots");
     }
 
     private static String reason(Optional<Phase> phase) {

@@ -6,10 +6,18 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.electorate.BoxAccess;
 import com.rechain.dao.voting.electorate.BoxResponses;
+import com.rechain.dao.voting.electorate.ElectorateRows;
 import com.rechain.dao.voting.result.archive.VoteArchives;
+import com.rechain.dao.voting.secret.SecretElection;
+import com.rechain.dao.voting.secret.SecretElectionRows;
 import com.rechain.dao.voting.voter.VoteTitles;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Min;
@@ -20,6 +28,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -33,7 +43,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP route to the archive of a closed vote, which {@code ./dao verify} checks. */
-@Path("/api/v1/proposals/{id}/ballots/export/archive")
+@Path("/api/v1/proposals/{id}/ballots/export")
 @Tag(name = "votes")
 @RunOnVirtualThread
 public class ArchiveResource {
@@ -62,6 +72,7 @@ public class ArchiveResource {
     }
 
     @GET
+    @Path("/archive")
     @Operation(
             operationId = "exportArchive",
             summary = "All that is needed to verify a closed vote, as one file",
@@ -100,14 +111,83 @@ public class ArchiveResource {
         }
         return reads.read(connection -> ResultRows.find(connection, proposalId))
                 .map(result ->
-                        archives.prepare(result, since == null ? 0 : since)
-                                .map(this::download)
-                                .orElseGet(ArchiveResource::notLoggedYet))
+                        download(
+                                new VoteArchives.Subject(
+                                        box.get(),
+                                        result.outcome(),
+                                        result.document(),
+                                        VoteRecord.Kind.RESULT),
+                                since))
                 .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
     }
 
+    @GET
+    @Path("/encrypted-archive")
+    @Operation(
+            operationId = "exportEncryptedArchive",
+            summary = "The archive of a secret vote whose totals are still encrypted",
+            description =
+                    "Trustees check it before they decrypt. Its result.json has no count, and its outcome is TALLYING.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The archive",
+            content =
+                    @Content(
+                            mediaType = ZIP,
+                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @APIResponse(
+            responseCode = "404",
+            description = "not-found: no such proposal, or you may not see it")
+    @APIResponse(
+            responseCode = "409",
+            description = "state-conflict: the vote does not wait for trustees")
+    @APIResponse(
+            responseCode = "503",
+            description =
+                    "unavailable: the totals are not in the log yet; repeat the request after Retry-After")
+    public Response encryptedArchive(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("since")
+                    @Parameter(description = "The size of an earlier checkpoint")
+                    @Min(0)
+                    @Nullable Long since) {
+        return boxes.find(proposalId, caller.userId())
+                .map(box ->
+                        reads.read(connection -> encrypted(connection, box))
+                                .map(subject -> download(subject, since))
+                                .orElseGet(() ->
+                                        ProblemResponses.of(
+                                                PlatformProblem.STATE_CONFLICT.with(
+                                                        "This vote does not wait for trustees to open its result."))))
+                .orElseGet(BoxResponses::noProposal);
+    }
+
+    private static Optional<VoteArchives.Subject> encrypted(Connection connection, Box box)
+            throws SQLException {
+        BoxStatus status = BoxRows.status(connection, box.proposalId()).orElseThrow();
+        if (status.state() != BoxState.DECRYPTING
+                || SecretElectionRows.find(connection, box.proposalId())
+                        .map(SecretElection::tally)
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        String root = ElectorateRows.find(connection, box.proposalId()).orElseThrow().merkleRoot();
+        return Optional.of(
+                new VoteArchives.Subject(
+                        box,
+                        Phase.TALLYING.name(),
+                        ResultDocument.frame(box, status).withoutCount(root),
+                        VoteRecord.Kind.SECRET_TALLY));
+    }
+
+    private Response download(VoteArchives.Subject subject, @Nullable Long since) {
+        return archives.prepare(subject, since == null ? 0 : since)
+                .map(this::download)
+                .orElseGet(ArchiveResource::notLoggedYet);
+    }
+
     private Response download(VoteArchives.Content content) {
-        UUID proposalId = content.proposalId();
+        UUID proposalId = content.box().proposalId();
         DownloadName name =
                 new DownloadName("archive", proposalId.toString(), titles.of(proposalId));
         return Response.ok((StreamingOutput) output -> archives.write(content, output))

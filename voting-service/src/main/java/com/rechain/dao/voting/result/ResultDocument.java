@@ -20,14 +20,17 @@ final class ResultDocument {
             Eligible eligible,
             @Nullable String electorateRoot,
             Decision decision) {
+        return frame(box, row).document(eligible, electorateRoot, decision);
+    }
+
+    static CertifiedResult frame(Box box, BoxStatus row) {
         return new CertifiedResult(
-                        box.proposalId(),
-                        box.spaceId(),
-                        box.choices(),
-                        box.rules(),
-                        box.startsAt(),
-                        row.endsAt(),
-                        box.scheduledEnd())
-                .document(eligible, electorateRoot, decision);
+                box.proposalId(),
+                box.spaceId(),
+                box.choices(),
+                box.rules(),
+                box.startsAt(),
+                row.endsAt(),
+                box.scheduledEnd());
     }
 }

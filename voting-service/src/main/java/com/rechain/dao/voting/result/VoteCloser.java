@@ -1,22 +1,11 @@
 package com.rechain.dao.voting.result;
 
-import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
-import com.rechain.dao.tally.json.Sha256;
-import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
-import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.electorate.Electorate;
-import com.rechain.dao.voting.electorate.ElectorateRows;
-import com.rechain.dao.voting.electorate.RepresentedRows;
-import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.tally.TallyRows;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,33 +23,31 @@ import org.jboss.logging.Logger;
  * Closes votes in two steps, each in its own transaction; any number of instances may do this at
  * once. First the box is locked, so that no more ballots get in, and marked as TALLYING. Then all
  * ballots are counted again. If the recount agrees with the counters, the result is certified. If
- * not, the box is held, an alarm is raised, and nothing is published.
+ * not, the box is held, an alarm is raised, and nothing is published. A secret vote is not
+ * certified here, but passed on to be decrypted.
  */
 @ApplicationScoped
 public class VoteCloser {
     private static final Logger LOG = Logger.getLogger(VoteCloser.class);
 
     private final Primary primary;
-    private final Outbox outbox;
-    private final Invalidations invalidations;
+    private final ResultPublisher results;
     private final ClosingConfig config;
     private final Clock clock;
-    private final MeterRegistry metrics;
+
     private final Counter mismatches;
 
     VoteCloser(
             Primary primary,
-            Outbox outbox,
-            Invalidations invalidations,
+            ResultPublisher results,
             ClosingConfig config,
             Clock clock,
             MeterRegistry metrics) {
         this.primary = primary;
-        this.outbox = outbox;
-        this.invalidations = invalidations;
+        this.results = results;
         this.config = config;
         this.clock = clock;
-        this.metrics = metrics;
+
         mismatches = metrics.counter("dao.tally.counter.mismatches");
     }
 
@@ -121,14 +108,9 @@ public class VoteCloser {
         if (!recount.counters().equals(TallyRows.running(connection, box).counters())) {
             return hold(connection, proposalId);
         }
-        Electorate electorate = ElectorateRows.find(connection, proposalId).orElseThrow();
-        Eligible eligible = RepresentedRows.added(connection, box, electorate.eligible());
-        Decision decision = box.decide(recount, eligible);
-        return publish(
-                connection,
-                box,
-                decision.verdict().name(),
-                ResultDocument.of(box, row, eligible, electorate.merkleRoot(), decision));
+        return box.rules().isSecret()
+                ? BoxRows.move(connection, proposalId, BoxState.TALLYING, BoxState.DECRYPTING)
+                : results.publish(connection, box, row, eligible -> box.decide(recount, eligible));
     }
 
     private boolean hold(Connection connection, UUID proposalId) throws SQLException {
@@ -138,27 +120,5 @@ public class VoteCloser {
                 "HELD: the recount of %s differs from its counters; the result is not published",
                 proposalId);
         return false;
-    }
-
-    private boolean publish(Connection connection, Box box, String outcome, String document)
-            throws SQLException {
-        if (!BoxRows.close(connection, box.proposalId(), outcome)) {
-            // The vote was canceled during the recount.
-            return false;
-        }
-        Instant now = clock.instant();
-        StoredResult result =
-                new StoredResult(box.proposalId(), outcome, document, Sha256.hex(document), now);
-        ResultRows.insert(connection, result);
-        LogRecordRows.append(
-                connection,
-                new VoteRecord(VoteRecord.Kind.RESULT, box.proposalId())
-                        .with("resultHash", result.resultHash()));
-        invalidations.afterCommit(
-                List.of(ResultService.tag(box.proposalId()), VoteChanges.tag(box.proposalId())));
-        outbox.append(
-                ResultCertified.TYPE, box.proposalId(), ResultCertified.of(result, box.spaceId()));
-        metrics.counter("dao.results", "outcome", outcome).increment();
-        return true;
     }
 }

@@ -8,6 +8,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.electorate.BoxAccess;
 import com.rechain.dao.voting.electorate.BoxResponses;
@@ -78,6 +79,7 @@ public class VoteFileResource {
             description =
                     "not-found: no such proposal, or you may not see it; result-not-ready, with endsAt; no-result: the vote was"
                             + " canceled")
+    @APIResponse(responseCode = "409", description = "secret-vote: no ballot can be read")
     @APIResponse(
             responseCode = "423",
             description = "result-sealed: hidden until voting closes, and not certified yet")
@@ -85,6 +87,11 @@ public class VoteFileResource {
         Optional<Box> box = boxes.find(proposalId, caller.userId());
         if (box.isEmpty()) {
             return BoxResponses.noProposal();
+        }
+        if (box.get().rules().isSecret()) {
+            return ProblemResponses.of(
+                    VotingProblem.SECRET_VOTE.with(
+                            "No ballot of a secret vote can be read. Its archive proves the totals."));
         }
         Versioned<Optional<StoredResult>> result =
                 reads.read(0, connection -> ResultRows.find(connection, proposalId));

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.tally;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.sql.Columns;
+import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.ballot.Tally;
@@ -34,6 +35,11 @@ public final class TallyRows {
             WHERE proposal_id = ? AND voter_id > ? AND voter_id <= ? AND weight > 0 GROUP BY choice, weight\
             """;
 
+    private static final String TURNOUT =
+            """
+            SELECT COALESCE(SUM(weight), 0), COUNT(*) FROM ballot FORCE INDEX (PRIMARY)
+            WHERE proposal_id = ? AND weight > 0\
+            """;
     // Counting a million ballots with one statement would take longer than the driver's time limit,
     // in every attempt.
     private static final int PART = 100_000;
@@ -50,7 +56,7 @@ public final class TallyRows {
 
     /** The running tally. Reads a few rows, however many ballots there are. */
     public static Tally running(Connection connection, Box box) throws SQLException {
-        Tally tally = box.system().emptyTally(box.choices().size());
+        Tally tally = box.emptyTally();
         try (PreparedStatement select = connection.prepareStatement(COUNTERS)) {
             Columns.set(select, 1, box.proposalId());
             add(tally, select, counter -> ofCounter(box, counter));
@@ -60,13 +66,25 @@ public final class TallyRows {
 
     /** Counts all current ballots again. Ballots without weight are not counted. */
     public static Tally recount(Connection connection, Box box) throws SQLException {
-        return recount(connection, box, PART);
+        if (!box.rules().isSecret()) {
+            return recount(connection, box, PART);
+        }
+        Tally turnout = box.emptyTally();
+        add(
+                turnout,
+                box,
+                Box.SECRET_COUNTER,
+                Sql.of(TURNOUT)
+                        .with(box.proposalId())
+                        .first(connection, row -> new Count(Columns.number(row, 1), row.getLong(2)))
+                        .orElseThrow());
+        return turnout;
     }
 
     /** Counts at most {@code part} ballots with one statement. */
     static Tally recount(Connection connection, Box box, int part) throws SQLException {
         String sql = box.system().countsByWeight() ? BALLOTS_BY_WEIGHT : BALLOTS;
-        Tally tally = box.system().emptyTally(box.choices().size());
+        Tally tally = box.emptyTally();
         UUID after = Ids.BEFORE_ALL;
         while (!after.equals(Ids.AFTER_ALL)) {
             UUID last = endOfPart(connection, box.proposalId(), after, part).orElse(Ids.AFTER_ALL);

@@ -1,19 +1,42 @@
 package com.rechain.dao.voting.tally;
 
 import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.electorate.Electorate;
 import com.rechain.dao.voting.electorate.ElectorateRows;
 import com.rechain.dao.voting.electorate.RepresentedRows;
+import com.rechain.dao.voting.secret.SecretElection;
+import com.rechain.dao.voting.secret.SecretElectionRows;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The data that a running tally is shown from, read over one connection. */
-record TallySnapshot(BoxStatus row, Tally tally, Eligible eligible) {
+/**
+ * The data that a running tally is shown from, read over one connection.
+ *
+ * @param totals those of a secret vote, once they are decrypted
+ */
+record TallySnapshot(
+        BoxStatus row, Tally tally, Eligible eligible, @Nullable List<BigInteger> totals) {
+
+    Decision decide(Box box) {
+        if (!box.rules().isSecret()) {
+            return box.decide(tally, eligible);
+        }
+        int answers = (int) SecretLimits.answers(box.rules(), box.choices().size());
+        return box.decideSecret(
+                totals == null ? Collections.nCopies(answers, BigInteger.ZERO) : totals,
+                tally.total(),
+                eligible);
+    }
 
     static TallySnapshot read(Connection connection, Box box) throws SQLException {
         BoxStatus row =
@@ -27,6 +50,14 @@ record TallySnapshot(BoxStatus row, Tally tally, Eligible eligible) {
         // The ballots first: a represented voter who votes between the two reads must not count
         // twice.
         Tally tally = TallyRows.running(connection, box);
-        return new TallySnapshot(row, tally, RepresentedRows.added(connection, box, eligible));
+        return new TallySnapshot(
+                row,
+                tally,
+                RepresentedRows.added(connection, box, eligible),
+                box.rules().isSecret()
+                        ? SecretElectionRows.find(connection, box.proposalId())
+                                .map(SecretElection::totals)
+                                .orElse(null)
+                        : null);
     }
 }

@@ -72,7 +72,7 @@ public record TallyView(
     }
 
     static TallyView of(Box box, TallySnapshot snapshot, Instant asOf, Instant now) {
-        Decision decision = box.decide(snapshot.tally(), snapshot.eligible());
+        Decision decision = snapshot.decide(box);
         BigInteger cast = decision.cast().weight();
         List<Score> scores =
                 IntStream.range(0, box.choices().size())

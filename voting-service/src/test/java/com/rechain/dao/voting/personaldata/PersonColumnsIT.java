@@ -48,8 +48,15 @@ class PersonColumnsIT {
                     "electorate_invitee.invitee_id",
                     "electorate_invitee.voter_id",
                     "voter_space.voter_id",
+                    // The archive of the vote has them, and the receipts their hashes.
+                    "secret_ballot.voter_id",
+                    "secret_credential.voter_id",
+                    // All members see it with the trustees.
+                    "trustee_group.named_by",
                     // An instance of the service, not a person.
-                    "log_head.leader");
+                    "log_head.leader",
+                    // A group of trustees, not a person.
+                    "secret_election.group_id");
 
     BackingServices backing;
     @Inject Primary primary;

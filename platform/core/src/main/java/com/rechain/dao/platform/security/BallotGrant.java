@@ -31,6 +31,8 @@ public record BallotGrant(UUID proposalId) {
                     "GET /electorate/{voter}/received",
                     "GET /ballot",
                     "GET /ballot/status",
+                    "GET /ballot/credential",
+                    "GET /secret",
                     "PUT /ballot",
                     "POST /ballot/preview");
 

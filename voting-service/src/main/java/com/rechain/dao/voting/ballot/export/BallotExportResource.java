@@ -151,7 +151,7 @@ public class BallotExportResource {
             return BoxResponses.noProposal();
         }
         return sealCheck
-                .refusal(box.get(), "list of ballots")
+                .refusalOfBallots(box.get())
                 .map(ProblemResponses::of)
                 .orElseGet(() -> answer.apply(ballots.of(box.get(), withNames)));
     }

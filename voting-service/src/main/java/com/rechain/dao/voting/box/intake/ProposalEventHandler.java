@@ -5,23 +5,17 @@ import com.rechain.dao.platform.event.Event;
 import com.rechain.dao.platform.event.EventHandler;
 import com.rechain.dao.platform.event.EventPayloads;
 import com.rechain.dao.platform.event.PoisonEventException;
-import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.json.Parsed;
-import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxCreation;
-import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.proposal.ProposalCanceled;
 import com.rechain.dao.voting.proposal.ProposalPublished;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -35,8 +29,6 @@ import java.util.UUID;
 public class ProposalEventHandler implements EventHandler {
     private static final String PUBLISHED = "proposal.published.v1";
     private static final String CANCELED = "proposal.canceled.v1";
-    private static final String DROP_ELECTORATE =
-            "UPDATE electorate SET state = 'CANCELED' WHERE proposal_id = ? AND state = 'WAITING'";
 
     private final Primary primary;
     private final Invalidations invalidations;
@@ -67,7 +59,7 @@ public class ProposalEventHandler implements EventHandler {
             primary.call(connection -> BoxCreation.store(connection, box, published));
         } else {
             UUID proposalId = payloads.read(event, ProposalCanceled.class).proposalId();
-            primary.call(connection -> cancel(connection, proposalId));
+            primary.call(connection -> BoxCancellation.cancel(connection, proposalId));
             invalidations.afterCommit(List.of(VoteChanges.tag(proposalId)));
         }
     }
@@ -80,18 +72,5 @@ public class ProposalEventHandler implements EventHandler {
                 throw new PoisonEventException(faults.getFirst().message());
             }
         };
-    }
-
-    /** A closed box stays closed: canceling does not remove a result. */
-    private static boolean cancel(Connection connection, UUID proposalId) throws SQLException {
-        try (PreparedStatement drop = connection.prepareStatement(DROP_ELECTORATE)) {
-            Columns.set(drop, 1, proposalId);
-            drop.executeUpdate();
-        }
-        boolean canceled = BoxRows.cancel(connection, proposalId);
-        if (canceled) {
-            LogRecordRows.append(connection, new VoteRecord(VoteRecord.Kind.CANCELED, proposalId));
-        }
-        return canceled;
     }
 }

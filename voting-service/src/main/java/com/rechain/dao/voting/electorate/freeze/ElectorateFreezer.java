@@ -6,11 +6,15 @@ import com.rechain.dao.platform.sql.SqlFunction;
 import com.rechain.dao.platform.time.ExponentialBackoff;
 import com.rechain.dao.platform.userservice.ElectorateApi.ElectoratePage;
 import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.electorate.Voter;
 import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.secret.CredentialRows;
+import com.rechain.dao.voting.secret.ElectionSetup;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
@@ -36,6 +40,7 @@ public class ElectorateFreezer {
     private final Primary primary;
     private final FlowResolver source;
     private final Outbox outbox;
+    private final ElectionSetup elections;
     private final ElectorateConfig config;
     private final ExponentialBackoff pause;
     private final MeterRegistry metrics;
@@ -45,12 +50,14 @@ public class ElectorateFreezer {
             Primary primary,
             FlowResolver source,
             Outbox outbox,
+            ElectionSetup elections,
             ElectorateConfig config,
             MeterRegistry metrics,
             Clock clock) {
         this.primary = primary;
         this.source = source;
         this.outbox = outbox;
+        this.elections = elections;
         this.config = config;
         this.pause = new ExponentialBackoff(config.firstPause(), config.longestPause());
         this.metrics = metrics;
@@ -109,16 +116,44 @@ public class ElectorateFreezer {
                         .map(FrozenInvitee::weight)
                         .reduce(BigInteger.ZERO, BigInteger::add);
         FrozenFlows flows =
-                source.flows(lease, box, scale, invited, () -> whileLeased(lease, _ -> 0));
+                source.flows(lease, box, scale, invited, () -> writes(lease).transact(_ -> 0));
         copy(lease, flows);
         ElectorateTotals totals = copyEntries(lease, scale, flows);
         invitees.forEach(totals::add);
-        inChunks(
+        writes(lease)
+                .inChunks(
+                        invitees,
+                        (connection, _, chunk) ->
+                                FrozenInviteeRows.insert(connection, lease.proposalId(), chunk));
+        if (box.rules().isSecret() && !SecretLimits.allow(totals.voters(), totals.totalWeight())) {
+            LOG.warnf(
+                    "The electorate of proposal %s is too large for a secret vote; the vote is canceled",
+                    box.proposalId());
+            writes(lease)
+                    .transact(connection ->
+                            BoxCancellation.fail(
+                                    connection, outbox, box, BoxCancellation.Failure.TOO_LARGE));
+            return;
+        }
+        finish(
                 lease,
-                invitees,
-                (connection, _, chunk) ->
-                        FrozenInviteeRows.insert(connection, lease.proposalId(), chunk));
-        finish(lease, scale.scale(), flows, totals, !invitees.isEmpty());
+                scale.scale(),
+                flows,
+                totals,
+                !invitees.isEmpty(),
+                box.rules().isSecret() ? election(lease, box, totals) : _ -> 0);
+    }
+
+    /** Stores the credentials, and returns what stores the election. */
+    private SqlFunction<Connection, ?> election(Lease lease, Box box, ElectorateTotals totals) {
+        ElectionSetup.Prepared election = elections.prepare(box);
+        writes(lease)
+                .inChunks(
+                        totals.sortedIds(),
+                        (connection, _, chunk) ->
+                                CredentialRows.add(
+                                        connection, box.proposalId(), election.credentials(chunk)));
+        return election.complete(HexFormat.of().formatHex(totals.merkleRoot()));
     }
 
     private Box box(Lease lease) {
@@ -131,7 +166,9 @@ public class ElectorateFreezer {
         int most = config.chunkSize();
         int deleted;
         do {
-            deleted = whileLeased(lease, connection -> clear(connection, lease.proposalId(), most));
+            deleted =
+                    writes(lease)
+                            .transact(connection -> clear(connection, lease.proposalId(), most));
         } while (deleted == most);
     }
 
@@ -141,15 +178,16 @@ public class ElectorateFreezer {
         int entries = FrozenEntryRows.clear(connection, proposalId, limit);
         int flows = FrozenFlowRows.clear(connection, proposalId, limit);
         int invitees = FrozenInviteeRows.clear(connection, proposalId, limit);
-        return Math.max(entries, Math.max(flows, invitees));
+        int credentials = CredentialRows.clear(connection, proposalId, limit);
+        return Math.max(Math.max(entries, credentials), Math.max(flows, invitees));
     }
 
     private void copy(Lease lease, FrozenFlows flows) {
-        inChunks(
-                lease,
-                flows.all(),
-                (connection, from, chunk) ->
-                        FrozenFlowRows.insert(connection, lease.proposalId(), from, chunk));
+        writes(lease)
+                .inChunks(
+                        flows.all(),
+                        (connection, from, chunk) ->
+                                FrozenFlowRows.insert(connection, lease.proposalId(), from, chunk));
     }
 
     private ElectorateTotals copyEntries(Lease lease, VoteScale scale, FrozenFlows flows) {
@@ -159,32 +197,14 @@ public class ElectorateFreezer {
             ElectoratePage page = source.page(lease, scale, after);
             List<Voter> voters = flows.voters(page, after);
             voters.forEach(totals::add);
-            inChunks(
-                    lease,
-                    voters,
-                    (connection, _, chunk) ->
-                            FrozenEntryRows.insert(connection, lease.proposalId(), chunk));
+            writes(lease)
+                    .inChunks(
+                            voters,
+                            (connection, _, chunk) ->
+                                    FrozenEntryRows.insert(connection, lease.proposalId(), chunk));
             after = page.next();
         } while (after != null);
         return totals;
-    }
-
-    /** Writes a part of a list that begins at index {@code from}. */
-    private interface Writing<T> {
-        void write(Connection connection, int from, List<T> chunk) throws SQLException;
-    }
-
-    private <T> void inChunks(Lease lease, List<T> all, Writing<T> writing) {
-        for (int from = 0; from < all.size(); from += config.chunkSize()) {
-            int start = from;
-            List<T> chunk = all.subList(from, Math.min(all.size(), from + config.chunkSize()));
-            whileLeased(
-                    lease,
-                    connection -> {
-                        writing.write(connection, start, chunk);
-                        return chunk.size();
-                    });
-        }
     }
 
     private void finish(
@@ -192,11 +212,11 @@ public class ElectorateFreezer {
             WeightScale scale,
             FrozenFlows flows,
             ElectorateTotals totals,
-            boolean hasInvitees) {
+            boolean hasInvitees,
+            SqlFunction<Connection, ?> election) {
         Instant now = clock.instant();
-        whileLeased(
-                lease,
-                connection -> {
+        writes(lease)
+                .transact(connection -> {
                     FrozenEntryRows.ready(connection, lease.proposalId(), totals, scale, now);
                     if (!flows.all().isEmpty()) {
                         FrozenFlowRows.markDelegated(connection, lease.proposalId());
@@ -211,6 +231,7 @@ public class ElectorateFreezer {
                     ElectorateReady ready = ready(lease, totals, scale, now);
                     outbox.append(ElectorateReady.TYPE, lease.proposalId(), ready);
                     LogRecordRows.append(connection, ready.logRecord());
+                    election.apply(connection);
                     return now;
                 });
     }
@@ -229,11 +250,8 @@ public class ElectorateFreezer {
                 now);
     }
 
-    private <T> T whileLeased(Lease lease, SqlFunction<Connection, T> work) {
-        return primary.transact(connection -> {
-            LeaseRows.keep(connection, lease, clock.instant().plus(config.lease()));
-            return work.apply(connection);
-        });
+    private LeasedWrites writes(Lease lease) {
+        return new LeasedWrites(lease, primary, config, clock);
     }
 
     private void count(String outcome) {

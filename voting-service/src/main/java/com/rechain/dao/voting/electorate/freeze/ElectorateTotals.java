@@ -2,8 +2,12 @@ package com.rechain.dao.voting.electorate.freeze;
 
 import com.rechain.dao.tally.ballot.Weights;
 import com.rechain.dao.tally.log.MerkleTree;
+import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.voting.electorate.Voter;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +19,9 @@ final class ElectorateTotals {
     private final MerkleTree tree = new MerkleTree();
     private BigInteger totalWeight = BigInteger.ZERO;
     private @Nullable UUID last;
+
+    /** Only as many as a secret vote can have. */
+    private final List<UUID> ids = new ArrayList<>();
 
     void add(Voter voter) {
         UUID previous = last;
@@ -36,7 +43,14 @@ final class ElectorateTotals {
         // Only own weights: received weight is the own weight of another voter.
         Weights.requireValid(voter.weight());
         tree.append(voter.leafHash());
+        if (ids.size() < SecretLimits.VOTERS) {
+            ids.add(voter.voterId());
+        }
         totalWeight = totalWeight.add(voter.ownWeight());
+    }
+
+    List<UUID> sortedIds() {
+        return ids.stream().sorted(Comparator.comparing(UUID::toString)).toList();
     }
 
     long voters() {

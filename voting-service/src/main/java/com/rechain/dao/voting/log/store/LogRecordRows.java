@@ -17,8 +17,8 @@ public final class LogRecordRows {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String ADD =
             "INSERT INTO log_record (proposal_id, record_hash, kind, document) VALUES (?, ?, ?, ?)";
-    private static final String RESULT =
-            "SELECT record_hash FROM log_record WHERE proposal_id = ? AND kind = 'RESULT'";
+    private static final String OF_KIND =
+            "SELECT record_hash FROM log_record WHERE proposal_id = ? AND kind = ?";
 
     private LogRecordRows() {}
 
@@ -34,11 +34,13 @@ public final class LogRecordRows {
         LogQueueRows.add(connection, List.of(new LogEntry(record.proposalId(), hash)));
     }
 
-    /** The entry of a vote's result; empty if it has none, or one from before the log. */
-    public static Optional<LogEntry> result(Connection connection, UUID proposalId)
-            throws SQLException {
-        return Sql.of(RESULT)
-                .with(proposalId)
+    /**
+     * The entry of a vote's one record of a kind; empty if it has none, or one from before the log.
+     */
+    public static Optional<LogEntry> find(
+            Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
+        return Sql.of(OF_KIND)
+                .with(proposalId, kind)
                 .first(
                         connection,
                         row -> new LogEntry(proposalId, HexFormat.of().formatHex(row.getBytes(1))));

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.record.EligibleVoter;
+import com.rechain.dao.voting.secret.CredentialRows;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -160,6 +161,13 @@ final class ArchiveRows {
                                             + row.getString(5)
                                             + "}");
                         });
+    }
+
+    static List<Line<UUID>> credentials(Connection connection, UUID proposalId, UUID after)
+            throws SQLException {
+        return CredentialRows.page(connection, proposalId, after, PAGE).stream()
+                .map(one -> new Line<>(one.voterId(), one.line()))
+                .toList();
     }
 
     private static Line<UUID> line(EligibleVoter voter) {

@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.sql.SqlFunction;
 import com.rechain.dao.tally.log.MerkleProofs;
 import com.rechain.dao.tally.log.MultiProof;
 import com.rechain.dao.tally.log.Subtrees;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.result.archive.ArchiveRows.Line;
+import com.rechain.dao.voting.secret.PublicDataFile;
+import com.rechain.dao.voting.secret.SecretElectionRows;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -50,7 +53,7 @@ final class ArchiveWriter {
         this.content = content;
         this.reads = reads;
         this.log = log;
-        proposalId = content.proposalId();
+        proposalId = content.box().proposalId();
         zip = new ZipOutputStream(new BufferedOutputStream(output, 1 << 16));
         zip.setLevel(Deflater.BEST_SPEED);
         out = new BufferedWriter(new OutputStreamWriter(zip, UTF_8));
@@ -72,7 +75,26 @@ final class ArchiveWriter {
         each(-1, ArchiveRows::flows, line -> println(line.text()));
         begin(ArchiveFile.BALLOTS);
         each(Ids.BEFORE_ALL, ArchiveRows::ballots, line -> println(line.text()));
+        if (content.box().rules().isSecret()) {
+            writeElection();
+        }
         out.close();
+    }
+
+    private void writeElection() throws IOException {
+        begin(ArchiveFile.CREDENTIALS);
+        each(Ids.BEFORE_ALL, ArchiveRows::credentials, line -> println(line.text()));
+        begin(ArchiveFile.PUBLIC_DATA);
+        new PublicDataFile(
+                        content.box(),
+                        read(connection -> SecretElectionRows.find(connection, proposalId))
+                                .orElseThrow(),
+                        this::read)
+                .write(zip);
+    }
+
+    private <T> T read(SqlFunction<Connection, T> query) {
+        return reads.read(content.fresh(), query).value();
     }
 
     private void writeLog() throws IOException {
@@ -108,11 +130,7 @@ final class ArchiveWriter {
         List<Line<K>> page = List.of();
         do {
             K after = page.isEmpty() ? beforeAll : page.getLast().key();
-            page =
-                    reads.read(
-                                    content.fresh(),
-                                    connection -> pages.after(connection, proposalId, after))
-                            .value();
+            page = read(connection -> pages.after(connection, proposalId, after));
             page.forEach(reader);
         } while (page.size() == ArchiveRows.PAGE);
     }

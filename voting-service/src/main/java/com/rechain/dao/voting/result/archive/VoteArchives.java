@@ -7,13 +7,14 @@ import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.log.store.LogEntryRows;
 import com.rechain.dao.voting.log.store.LogHead;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.log.store.SignedCheckpoint;
 import com.rechain.dao.voting.proposal.ProposalServiceApi;
-import com.rechain.dao.voting.result.StoredResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,15 +55,26 @@ public class VoteArchives {
      * @param fresh an instant at which the database had all that the checkpoint covers
      */
     public record Content(
-            UUID proposalId,
+            Box box,
             String vote,
             String result,
             SignedCheckpoint checkpoint,
             long since,
             long fresh) {}
 
+    /**
+     * What an archive proves.
+     *
+     * @param last the record that the checkpoint must cover
+     */
+    public record Subject(Box box, String outcome, String document, VoteRecord.Kind last) {
+        UUID proposalId() {
+            return box.proposalId();
+        }
+    }
+
     /** Waits a moment for a new result to get its place in the log; empty if it does not. */
-    public Optional<Content> prepare(StoredResult result, long since) {
+    public Optional<Content> prepare(Subject result, long since) {
         Optional<Content> content = prepareNow(result, since);
         for (int attempt = 1; attempt < ATTEMPTS && content.isEmpty(); attempt++) {
             LockSupport.parkNanos(PAUSE.toNanos());
@@ -75,11 +87,11 @@ public class VoteArchives {
         new ArchiveWriter(content, reads, log, output).write();
     }
 
-    private Optional<Content> prepareNow(StoredResult result, long since) {
+    private Optional<Content> prepareNow(Subject result, long since) {
         UUID proposalId = result.proposalId();
         LogHead head = log.head();
         Versioned<Long> needed =
-                newest.read(0, connection -> sizeWithResult(connection, proposalId));
+                newest.read(0, connection -> sizeWith(connection, proposalId, result.last()));
         // The cosigned checkpoint proves more, if it is late enough.
         return Optional.ofNullable(head.witnessed())
                 .filter(cosigned -> cosigned.size() >= Math.max(since, needed.value()))
@@ -87,7 +99,7 @@ public class VoteArchives {
                 .filter(signed -> signed.size() >= needed.value())
                 .map(signed ->
                         new Content(
-                                proposalId,
+                                result.box(),
                                 vote(result),
                                 result.document(),
                                 signed,
@@ -95,9 +107,10 @@ public class VoteArchives {
                                 needed.version()));
     }
 
-    /** The size from which on the log has the result; 0 for one from before the log. */
-    private static long sizeWithResult(Connection connection, UUID proposalId) throws SQLException {
-        Optional<LogEntry> entry = LogRecordRows.result(connection, proposalId);
+    /** The size from which on the log has a record; 0 for one from before the log. */
+    private static long sizeWith(Connection connection, UUID proposalId, VoteRecord.Kind kind)
+            throws SQLException {
+        Optional<LogEntry> entry = LogRecordRows.find(connection, proposalId, kind);
         return entry.isEmpty()
                 ? 0
                 : LogEntryRows.position(connection, entry.get())
@@ -106,7 +119,7 @@ public class VoteArchives {
     }
 
     /** The wording is the one that people read, so that a change to it is found. */
-    private String vote(StoredResult result) {
+    private String vote(Subject result) {
         ObjectNode vote = JsonNodeFactory.instance.objectNode().put("format", ArchiveFile.FORMAT);
         return vote.put("outcome", result.outcome())
                 .setAll(proposals.wording(result.proposalId()))

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.writer.cast;
 import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.telemetry.TraceStep;
 import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.voting.box.Box;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param request the request's idempotency key, if it has one
  * @param traceparent the trace that the ballot's event belongs to
  * @param byLink whether it was cast with the personal link of a mail
+ * @param encrypted the checked text of a secret ballot, whose hash is the choice
  */
 public record SubmittedBallot(
         Box box,
@@ -30,7 +32,8 @@ public record SubmittedBallot(
         String nonce,
         @Nullable KeyedRequest request,
         @Nullable String traceparent,
-        boolean byLink) {
+        boolean byLink,
+        @Nullable String encrypted) {
 
     public SubmittedBallot(
             Box box,
@@ -50,7 +53,30 @@ public record SubmittedBallot(
                 Nonces.next(),
                 request,
                 traceparent,
-                false);
+                false,
+                null);
+    }
+
+    /** A secret ballot. Its proofs must be checked before the writer gets it. */
+    public static SubmittedBallot secret(
+            Box box,
+            UUID voterId,
+            String text,
+            Instant receivedAt,
+            @Nullable KeyedRequest request,
+            @Nullable String traceparent) {
+        return new SubmittedBallot(
+                box,
+                voterId,
+                EncryptedChoice.of(text).canonical(),
+                null,
+                null,
+                receivedAt,
+                Nonces.next(),
+                request,
+                traceparent,
+                false,
+                text);
     }
 
     /** The same ballot, cast with the personal link of a mail. */
@@ -65,7 +91,8 @@ public record SubmittedBallot(
                 nonce,
                 request,
                 traceparent,
-                true);
+                true,
+                encrypted);
     }
 
     /** The same ballot, with an event that belongs to the trace of {@code step}. */
@@ -84,7 +111,8 @@ public record SubmittedBallot(
                 nonce,
                 request,
                 parent,
-                byLink);
+                byLink,
+                encrypted);
     }
 
     public BallotKey key() {

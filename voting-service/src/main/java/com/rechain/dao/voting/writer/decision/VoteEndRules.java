@@ -21,7 +21,7 @@ public record VoteEndRules(Box box, Eligible eligible, Tally counted) {
      * @param then the electorate with the voters who are represented after the new ballots
      */
     public Optional<WindowMoved.Reason> after(BatchPlan plan, Eligible then) {
-        Tally tally = box.system().emptyTally(box.choices().size());
+        Tally tally = box.emptyTally();
         tally.merge(counted);
         plan.counters()
                 .forEach((counter, change) -> {
@@ -29,6 +29,9 @@ public record VoteEndRules(Box box, Eligible eligible, Tally counted) {
                         TallyRows.add(tally, box, counter.choice(), change);
                     }
                 });
+        if (!box.rules().ending().mayEndEarly()) {
+            return extension(tally, then);
+        }
         return box.system()
                 .endsEarly(tally, box.choices().size(), box.rules(), then)
                 .map(VoteEndRules::named)
@@ -36,14 +39,10 @@ public record VoteEndRules(Box box, Eligible eligible, Tally counted) {
     }
 
     private Optional<WindowMoved.Reason> extension(Tally tally, Eligible then) {
-        boolean reached = !hasQuorum(counted, eligible) && hasQuorum(tally, then);
+        boolean reached = !box.hasQuorum(counted, eligible) && box.hasQuorum(tally, then);
         return reached && box.rules().ending().extensionSeconds() > 0
                 ? Optional.of(WindowMoved.Reason.EXTENDED)
                 : Optional.empty();
-    }
-
-    private boolean hasQuorum(Tally tally, Eligible electorate) {
-        return box.system().quorum(tally, box.rules(), electorate).holds();
     }
 
     private static WindowMoved.Reason named(EarlyEnd end) {

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.voting.log.store.LogQueueRows;
+import com.rechain.dao.voting.secret.SecretBallotRows;
 import com.rechain.dao.voting.writer.cast.Receipt;
 import com.rechain.dao.voting.writer.decision.BatchEvents;
 import com.rechain.dao.voting.writer.decision.BatchPlan;
@@ -76,6 +77,7 @@ final class BatchWriteRows {
             revisions(connection, plan.recorded());
             firsts(connection, plan.currents());
             replacements(connection, plan.currents());
+            encrypted(connection, plan.recorded());
             OverrideRows.write(connection, plan.overrides());
             counters(connection, plan.counters(), shard);
             OutboxRows.insert(connection, BatchEvents.of(plan));
@@ -109,6 +111,20 @@ final class BatchWriteRows {
                 insert.addBatch();
             }
             insert.executeBatch();
+        }
+    }
+
+    private static void encrypted(Connection connection, List<Recorded> ballots)
+            throws SQLException {
+        for (Recorded ballot : ballots) {
+            String text = ballot.cast().encrypted();
+            if (text != null) {
+                SecretBallotRows.put(
+                        connection,
+                        ballot.receipt().proposalId(),
+                        ballot.receipt().voterId(),
+                        text);
+            }
         }
     }
 

@@ -24,17 +24,17 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /** Closes votes, stands in for proposal-service, and runs the verifier. */
 @Singleton
-class ArchiveFixture {
+public class ArchiveFixture {
     static final String BODY = "Plant forty trees.";
 
     @Inject Votes votes;
     @Inject MovableClock clock;
 
     /** What the verifier has printed, and its exit status. */
-    record Verdict(int status, String output) {}
+    public record Verdict(int status, String output) {}
 
     /** Opens a vote. Returns the wording that proposal-service shows, which a test may change. */
-    ObjectNode open(Proposal proposal) {
+    public ObjectNode open(Proposal proposal) {
         ObjectNode wording =
                 JsonNodeFactory.instance.objectNode().put("title", "A title").put("body", BODY);
         proposal.choices().forEach(wording.putArray("choices")::add);
@@ -62,7 +62,7 @@ class ArchiveFixture {
     }
 
     /** Closes a vote, and waits until its archive can be downloaded. */
-    void close(Proposal proposal, VoterClient reader) {
+    public void close(Proposal proposal, VoterClient reader) {
         clock.stopAt(proposal.endsAt().plusSeconds(60));
         try {
             votes.close(proposal);
@@ -72,11 +72,11 @@ class ArchiveFixture {
         Votes.await(() -> reader.get("/ballots/export/archive", proposal).statusCode() == 200);
     }
 
-    static String address(Proposal proposal) {
+    public static String address(Proposal proposal) {
         return "http://127.0.0.1:" + RestAssured.port + "/p/" + proposal.id();
     }
 
-    static Verdict verify(String token, String... words) {
+    public static Verdict verify(String token, String... words) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
         try {
@@ -86,12 +86,12 @@ class ArchiveFixture {
         }
     }
 
-    static void assertVerified(Verdict verdict) {
+    public static void assertVerified(Verdict verdict) {
         assertThat(verdict.output()).contains("VERIFIED");
         assertThat(verdict.status()).isZero();
     }
 
-    static void assertFails(Verdict verdict, String discrepancy) {
+    public static void assertFails(Verdict verdict, String discrepancy) {
         assertThat(verdict.output()).contains(discrepancy, "FAILED").doesNotContain("VERIFIED");
         assertThat(verdict.status()).isEqualTo(1);
     }

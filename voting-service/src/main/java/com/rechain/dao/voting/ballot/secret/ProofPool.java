@@ -1,0 +1,62 @@
+package com.rechain.dao.voting.ballot.secret;
+
+import com.rechain.dao.voting.secret.SecretBallotConfig;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/**
+ * The threads that check proofs. They are few, their backlog is short, and each voter has one place
+ * in it: so a flood of ballots or of false proofs leaves the other processors to open votes.
+ */
+@ApplicationScoped
+class ProofPool {
+    private final ExecutorService threads;
+    private final Semaphore backlog;
+    private final Set<UUID> voters = ConcurrentHashMap.newKeySet();
+
+    ProofPool(SecretBallotConfig config) {
+        int checkers =
+                Math.max(
+                        1,
+                        config.checkers().orElse(Runtime.getRuntime().availableProcessors() / 2));
+        threads =
+                Executors.newFixedThreadPool(
+                        checkers, Thread.ofPlatform().daemon().name("proof-checker-", 1).factory());
+        backlog = new Semaphore(checkers * config.backlog());
+    }
+
+    /** Takes a place, if there is one. It must be given back by {@link #leave}. Never blocks. */
+    boolean enter(UUID voterId, int answers) {
+        if (!voters.add(voterId)) {
+            return false;
+        }
+        boolean hasRoom = backlog.tryAcquire(answers);
+        if (!hasRoom) {
+            voters.remove(voterId);
+        }
+        return hasRoom;
+    }
+
+    void leave(UUID voterId, int answers) {
+        backlog.release(answers);
+        voters.remove(voterId);
+    }
+
+    /** Waits for the result. */
+    <T> T run(Supplier<T> check) {
+        return CompletableFuture.supplyAsync(check, threads).join();
+    }
+
+    @PreDestroy
+    void stop() {
+        threads.shutdown();
+    }
+}

@@ -1,0 +1,123 @@
+package com.rechain.dao.voting.ballot.secret;
+
+import com.rechain.dao.platform.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.rules.SecretLimits;
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.tally.secret.EncryptedBallot;
+import com.rechain.dao.tally.secret.group.BrokenException;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.Phase;
+import com.rechain.dao.voting.secret.SecretBallotRows;
+import com.rechain.dao.voting.writer.cast.CastOutcome;
+import com.rechain.dao.voting.writer.cast.SubmittedBallot;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.virtual.threads.VirtualThreads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
+
+/** Checks an encrypted ballot: first what is cheap, then its proofs. */
+@ApplicationScoped
+public class SecretBallotCheck {
+    private final ProofPool pool;
+    private final Credentials credentials;
+    private final Boxes boxes;
+    private final PrimaryFirstReads reads;
+    private final ExecutorService virtualThreads;
+    private final MeterRegistry metrics;
+
+    SecretBallotCheck(
+            ProofPool pool,
+            Credentials credentials,
+            Boxes boxes,
+            PrimaryFirstReads reads,
+            @VirtualThreads ExecutorService virtualThreads,
+            MeterRegistry metrics) {
+        this.pool = pool;
+        this.credentials = credentials;
+        this.boxes = boxes;
+        this.reads = reads;
+        this.virtualThreads = virtualThreads;
+        this.metrics = metrics;
+        Stream.of(CheckOutcome.class.getPermittedSubclasses()).forEach(this::counter);
+    }
+
+    /** Never blocks. */
+    public CompletionStage<CheckOutcome> check(SubmittedBallot cast, String text) {
+        int answers = (int) SecretLimits.answers(cast.box().rules(), cast.box().choices().size());
+        CompletableFuture<CheckOutcome> outcome =
+                pool.enter(cast.voterId(), answers)
+                        ? CompletableFuture.supplyAsync(() -> examine(cast, text), virtualThreads)
+                                .whenComplete((_, _) -> pool.leave(cast.voterId(), answers))
+                        : CompletableFuture.completedFuture(new CheckOutcome.Busy());
+        return outcome.thenApply(this::counted);
+    }
+
+    private CheckOutcome examine(SubmittedBallot cast, String text) {
+        return switch (reads.read(
+                connection ->
+                        SecretBallotRows.seen(
+                                connection,
+                                cast.box().proposalId(),
+                                cast.voterId(),
+                                cast.choice()))) {
+            // The writer answers a retry with its receipt, also after the close.
+            case CURRENT -> new CheckOutcome.Valid();
+            case REPLACED ->
+                    invalid(
+                            "replaced-ballot",
+                            "You have replaced this ballot. To choose the same again, encrypt it anew.");
+            case NEVER -> examineNew(cast, text);
+        };
+    }
+
+    private CheckOutcome examineNew(SubmittedBallot cast, String text) {
+        UUID proposalId = cast.box().proposalId();
+        BoxStatus status = boxes.status(proposalId).orElseThrow();
+        if (status.phaseAt(cast.receivedAt()) != Phase.ACTIVE) {
+            return new CheckOutcome.Refused(
+                    new CastOutcome.NotOpen(
+                            status.nameAt(cast.receivedAt()), status.startsAt(), status.endsAt()));
+        }
+        Election election = credentials.election(proposalId).orElseThrow();
+        return credentials
+                .publicOf(cast.box(), cast.voterId())
+                .map(own -> pool.run(() -> prove(election, own, text)))
+                .orElseGet(() -> new CheckOutcome.Refused(new CastOutcome.NotEligible()));
+    }
+
+    private static CheckOutcome prove(Election election, String credential, String text) {
+        try {
+            if (!EncryptedBallot.credentialOf(text).equals(credential)) {
+                return invalid(
+                        "own-credential",
+                        "The ballot is not signed with your credential for this vote.");
+            }
+            EncryptedBallot.check(election, text);
+            return new CheckOutcome.Valid();
+        } catch (BrokenException e) {
+            return invalid("proof", "The encrypted ballot is not valid: " + e.getMessage() + ".");
+        }
+    }
+
+    private CheckOutcome counted(CheckOutcome outcome) {
+        counter(outcome.getClass()).increment();
+        return outcome;
+    }
+
+    private Counter counter(Class<?> outcome) {
+        return metrics.counter(
+                "dao.secret.ballots", "outcome", outcome.getSimpleName().toLowerCase(Locale.ROOT));
+    }
+
+    private static CheckOutcome invalid(String rule, String message) {
+        return new CheckOutcome.Invalid(new Fault("encrypted", rule, message));
+    }
+}

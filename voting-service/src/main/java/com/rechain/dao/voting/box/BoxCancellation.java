@@ -1,0 +1,51 @@
+package com.rechain.dao.voting.box;
+
+import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+
+/** Cancels boxes: because their proposal was canceled, or because their vote cannot be held. */
+public final class BoxCancellation {
+    private static final String DROP_ELECTORATE =
+            "UPDATE electorate SET state = 'CANCELED' WHERE proposal_id = ? AND state = 'WAITING'";
+
+    private BoxCancellation() {}
+
+    /** Why a secret vote cannot have a result. */
+    public enum Failure {
+        /** It has too many voters, or too much weight. */
+        TOO_LARGE,
+        /** Its totals were not decrypted in time. */
+        NOT_OPENED
+    }
+
+    /** The payload of vote.failed.v1. */
+    record VoteFailed(UUID proposalId, UUID spaceId, Failure reason) {}
+
+    /** A closed box stays closed: canceling does not remove a result. Needs a transaction. */
+    public static boolean cancel(Connection connection, UUID proposalId) throws SQLException {
+        Sql.of(DROP_ELECTORATE).with(proposalId).update(connection);
+        boolean canceled = BoxRows.cancel(connection, proposalId);
+        if (canceled) {
+            LogRecordRows.append(connection, new VoteRecord(VoteRecord.Kind.CANCELED, proposalId));
+        }
+        return canceled;
+    }
+
+    /** Cancels a box, and asks proposal-service to cancel its proposal. */
+    public static boolean fail(Connection connection, Outbox outbox, Box box, Failure reason)
+            throws SQLException {
+        boolean canceled = cancel(connection, box.proposalId());
+        if (canceled) {
+            outbox.append(
+                    "vote.failed.v1",
+                    box.proposalId(),
+                    new VoteFailed(box.proposalId(), box.spaceId(), reason));
+        }
+        return canceled;
+    }
+}

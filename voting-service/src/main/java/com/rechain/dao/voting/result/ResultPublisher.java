@@ -1,0 +1,72 @@
+package com.rechain.dao.voting.result;
+
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.electorate.Electorate;
+import com.rechain.dao.voting.electorate.ElectorateRows;
+import com.rechain.dao.voting.electorate.RepresentedRows;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Certifies a result: stores it, logs it and announces it. */
+@ApplicationScoped
+public class ResultPublisher {
+    private final Outbox outbox;
+    private final Invalidations invalidations;
+    private final Clock clock;
+    private final MeterRegistry metrics;
+
+    ResultPublisher(
+            Outbox outbox, Invalidations invalidations, Clock clock, MeterRegistry metrics) {
+        this.outbox = outbox;
+        this.invalidations = invalidations;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    /**
+     * Needs a transaction. Returns false if the vote was canceled or closed since {@code row} was
+     * read.
+     */
+    public boolean publish(
+            Connection connection, Box box, BoxStatus row, Function<Eligible, Decision> decide)
+            throws SQLException {
+        UUID proposalId = box.proposalId();
+        Electorate electorate = ElectorateRows.find(connection, proposalId).orElseThrow();
+        Eligible eligible = RepresentedRows.added(connection, box, electorate.eligible());
+        Decision decision = decide.apply(eligible);
+        String outcome = decision.verdict().name();
+        if (!BoxRows.close(connection, proposalId, outcome)) {
+            return false;
+        }
+        String document = ResultDocument.of(box, row, eligible, electorate.merkleRoot(), decision);
+        StoredResult result =
+                new StoredResult(
+                        proposalId, outcome, document, Sha256.hex(document), clock.instant());
+        ResultRows.insert(connection, result);
+        LogRecordRows.append(
+                connection,
+                new VoteRecord(VoteRecord.Kind.RESULT, proposalId)
+                        .with("resultHash", result.resultHash()));
+        invalidations.afterCommit(
+                List.of(ResultService.tag(proposalId), VoteChanges.tag(proposalId)));
+        outbox.append(ResultCertified.TYPE, proposalId, ResultCertified.of(result, box.spaceId()));
+        metrics.counter("dao.results", "outcome", outcome).increment();
+        return true;
+    }
+}

@@ -1,0 +1,29 @@
+package com.rechain.dao.voting.ballot.secret;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rechain.dao.voting.secret.SecretSettings;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class ProofPoolTest {
+    private final ProofPool pool = new ProofPool(SecretSettings.of());
+    private final UUID ada = UUID.randomUUID();
+    private final UUID bob = UUID.randomUUID();
+
+    @Test
+    void aVoterHasOnePlaceHoweverMuchRoomThereIs() {
+        assertThat(List.of(pool.enter(ada, 3), pool.enter(ada, 3), pool.enter(bob, 3)))
+                .containsExactly(true, false, true);
+    }
+
+    @Test
+    void theBacklogCountsAnswersAndIsFreeAgainAfterwards() {
+        assertThat(List.of(pool.enter(ada, 99), pool.enter(bob, 2))).containsExactly(true, false);
+
+        pool.leave(ada, 99);
+
+        assertThat(pool.enter(bob, 100)).isTrue();
+    }
+}
