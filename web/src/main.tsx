@@ -139,6 +139,11 @@ const routes: Route[] = [
     messages: ["account", "manage", "manage-rules", "roles", "rules"],
   },
   {
+    path: "/s/:slug/settings/trustees",
+    load: () => import("./pages/space-settings/trustees"),
+    messages: ["account", "manage", "roles", "secret"],
+  },
+  {
     path: "/s/:slug/settings/webhooks",
     load: () => import("./pages/space-settings/webhooks"),
     messages: ["account", "manage", "manage-webhooks", "roles"],

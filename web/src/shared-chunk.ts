@@ -35,7 +35,6 @@ import "./components/page/disclosure";
 import "./components/page/notice";
 import "./components/page/page";
 import "./components/page/sign-in-link";
-import "./components/page/tabs";
 import "./components/picture/avatar";
 import "./components/picture/icon";
 import "./components/picture/picture";

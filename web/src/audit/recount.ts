@@ -1,6 +1,6 @@
 import type { Schemas } from "../api/types";
 import { countVote } from "../count/count";
-import type { BallotGroup, Rules } from "../count/model";
+import type { BallotGroup, Rules, Sums } from "../count/model";
 import { seededDraw } from "../count/seeded-draw";
 import { canonicalJson } from "./canonical-json";
 import { sha256Hex } from "./sha256";
@@ -16,11 +16,12 @@ export async function recount(
   result: Schemas["ResultDocument"],
   groups: BallotGroup[],
   represented = 0n,
+  sums: Sums | null = null,
 ): Promise<string> {
   const { proposalId, spaceId, startsAt, endsAt, scheduledEndsAt, electorateRoot, system } = result;
   const eligible = { ...result.eligible, represented: represented.toString() };
   const draw = await seededDraw(rules, choices.length);
-  const counted = countVote({ system, rules, choices, eligible, groups }, draw);
+  const counted = countVote({ system, rules, choices, eligible, groups, sums }, draw);
   const rulesHash = await sha256Hex(canonicalJson(rules));
   const metadata = { proposalId, spaceId, startsAt, endsAt, scheduledEndsAt, electorateRoot, rulesHash };
   return sha256Hex(canonicalJson({ ...metadata, ...counted }));

@@ -1,6 +1,9 @@
 // A ballot with checkboxes, limited to the number of approvals that the rules allow.
+
 import type { ComponentChildren } from "preact";
+import { Picture } from "../components/picture/picture";
 import { messages } from "../i18n/messages";
+import { orderOf } from "./candidates";
 import type { BallotProps } from "./kinds";
 import { useOptionSearch } from "./option-search";
 
@@ -11,7 +14,7 @@ interface Props extends BallotProps {
   about?(option: number): ComponentChildren;
 }
 
-export function ApprovalBallot({ rules, choices, value, onChange, about }: Props) {
+export function ApprovalBallot({ rules, choices, photos, value, onChange, about }: Props) {
   const { field, matches } = useOptionSearch(choices);
   const named = (value as number[] | null) ?? [];
   const maxApprovals = Number(rules.method?.mostApprovals ?? 0) || choices.length;
@@ -26,19 +29,25 @@ export function ApprovalBallot({ rules, choices, value, onChange, about }: Props
       )}
       {field}
       <div class="options">
-        {choices.map((label, i) => {
-          const isSelected = named.includes(i + 1);
+        {orderOf(rules, choices).map((option) => {
+          const [label = "", photo] = [choices[option - 1], photos?.[option - 1]];
+          const isSelected = named.includes(option);
           return (
-            <label key={i} class="choice" hidden={!matches(label)}>
+            <label key={option} class="choice" hidden={!matches(label)}>
               <input
                 type="checkbox"
                 checked={isSelected}
                 disabled={!isSelected && named.length >= maxApprovals}
-                onChange={() => change(i + 1, !isSelected)}
+                onChange={() => change(option, !isSelected)}
               />
+              {photo && (
+                <span class="candidate-photo">
+                  <Picture of={photo} alt="" sizes="3rem" />
+                </span>
+              )}
               <span class="option-text">
                 <span dir="auto">{label}</span>
-                {about?.(i + 1)}
+                {about?.(option)}
               </span>
             </label>
           );

@@ -1,5 +1,6 @@
 import type { ComponentType } from "preact";
 import { useId } from "preact/hooks";
+import { isElection } from "../count/model";
 import { messages } from "../i18n/messages";
 import { ApprovalBallot } from "./approval-ballot";
 import { BudgetBallot } from "./budget-ballot";
@@ -23,12 +24,13 @@ const FORMS: Readonly<Record<BallotKind, ComponentType<BallotProps>>> = {
 export function BallotFields({ error, ...props }: BallotProps & { error?: string | null }) {
   const id = useId();
   const Form = FORMS[BALLOT_KINDS[props.system]];
+  const kind = isElection(props.system, props.rules) ? "election" : props.system;
   const maxPoints = Number(props.rules.method?.most ?? 10);
   return (
     <fieldset class="ballot" tabIndex={-1} aria-describedby={`${id}-hint${error ? ` ${id}-flaw` : ""}`}>
-      <legend>{text(`do.${props.system}`)}</legend>
+      <legend>{text(`do.${kind}`)}</legend>
       <p class="hint" id={`${id}-hint`}>
-        {text(`hint.${props.system}`, { most: maxPoints, count: Number(props.rules.method?.seats ?? 1) })}
+        {text(`hint.${kind}`, { most: maxPoints, count: Number(props.rules.method?.seats ?? 1) })}
       </p>
       {error && (
         <p class="error" id={`${id}-flaw`} role="alert">

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { Icon } from "../components/picture/icon";
 import type { Choice } from "../count/model";
+import { isEncrypted } from "../count/model";
 import { messages } from "../i18n/messages";
 import { formatNumber, formatShare } from "../i18n/numbers";
 import { BALLOT_KINDS, type BallotSpec, totalPoints } from "./kinds";
@@ -10,6 +11,14 @@ const text = messages<typeof import("../i18n/ballot.en.json")>("ballot");
 
 /** A read-only summary of a ballot's choice, with the labels of the options. */
 export function ChoiceSummary({ system, choices, choice }: Omit<BallotSpec, "rules"> & { choice: Choice }) {
+  if (isEncrypted(choice)) {
+    return (
+      <p class="chosen row">
+        <Icon name="lock" />
+        {text("secret")}
+      </p>
+    );
+  }
   const labelOf = (option: number) => choices[option - 1] ?? formatNumber(option);
   const kind = BALLOT_KINDS[system];
   if (kind === "one") {

@@ -26,11 +26,16 @@ export interface BallotSpec {
   rules: Rules;
   /** The texts of the options. Ballots name them by their numbers, from 1. */
   choices: readonly string[];
+  /** The keys of the candidates' photos, in the same order. */
+  photos?: readonly (string | null)[];
 }
 
-/** Whether the voter reviews the ballot before casting it. Simple checkboxes and radio buttons need no review. */
-export function needsReview({ system }: BallotSpec): boolean {
-  return BALLOT_KINDS[system] !== "one" && BALLOT_KINDS[system] !== "several";
+/**
+ * Whether the voter reviews the ballot before casting it. Simple checkboxes and radio buttons need no review, and the
+ * server must not see a secret choice.
+ */
+export function needsReview({ system, rules }: BallotSpec): boolean {
+  return !rules.secret && BALLOT_KINDS[system] !== "one" && BALLOT_KINDS[system] !== "several";
 }
 
 export interface BallotProps extends BallotSpec {
@@ -102,6 +107,6 @@ function normalize(choice: Choice | null): string {
   }
   // Zero points equal no entry.
   return choice !== null && typeof choice === "object"
-    ? JSON.stringify(Object.entries(choice).filter(([, points]) => points > 0))
+    ? JSON.stringify(Object.entries(choice).filter(([, points]) => points !== 0))
     : JSON.stringify(choice);
 }

@@ -1,5 +1,6 @@
 // Counts a vote exactly as the platform does. This is a second implementation: tests compare it with the contracts and
 // the test data of `tally`, and auditors with the certified result.
+
 import {
   type CastTotals,
   decideBasic,
@@ -10,9 +11,10 @@ import {
   measuresOfLeader,
 } from "./decide";
 import { droppedOptions } from "./default-option";
-import { type CountInput, type ResultDocument, weightOf } from "./model";
+import { type CountInput, isElection, type ResultDocument, weightOf } from "./model";
 import { Ratio } from "./ratio";
 import { allocateBudget } from "./systems/budget";
+import { fillSeats } from "./systems/election";
 import { countInstantRunoff } from "./systems/instant-runoff";
 import { compareVictories, copelandScores, pairwiseMatrix, strengthOf, strongestPaths } from "./systems/pairwise";
 import { approvalScores, bordaScores, pointScores, quadraticScores, weightedScores } from "./systems/scores";
@@ -32,7 +34,7 @@ const noDraw: Draw = () => {
 export function countVote(vote: CountInput, draw: Draw = noDraw): CountResult {
   // Ballots with no weight left do not count.
   const groups = vote.groups.filter(({ weight }) => weight > 0n);
-  const cast: CastTotals = {
+  const cast: CastTotals = vote.sums?.cast ?? {
     weight: groups.reduce((all, group) => all + weightOf(group), 0n),
     ballots: groups.reduce((all, { ballots }) => all + ballots, 0n),
   };
@@ -61,28 +63,31 @@ type Decided = Omit<CountResult, "system" | "eligible" | "cast" | "scores"> & { 
 function decide(vote: CountInput, cast: CastTotals, draw: Draw): Decided {
   const { groups, rules, choices } = vote;
   const options = choices.length;
+  const summed = (add: typeof approvalScores) => vote.sums?.options.map((one) => Ratio.of(one)) ?? add(groups, options);
   const byLead = (scores: Ratio[], leaders = leadersOf(scores)) => ({
     ...decideSingleWinner(vote, scores, leaders, cast, draw),
     scores,
   });
   switch (vote.system) {
     case "basic": {
-      const scores = approvalScores(groups, options);
+      const scores = summed(approvalScores);
       return { ...decideBasic(vote, scores, cast, draw), scores };
     }
     case "optimistic": {
-      const scores = approvalScores(groups, options);
+      const scores = summed(approvalScores);
       return { ...decideOptimistic(vote, scores, cast), scores };
     }
     case "single-choice":
-    case "approval":
-      return byLead(approvalScores(groups, options));
+    case "approval": {
+      const scores = summed(approvalScores);
+      return isElection(vote.system, rules) ? { ...fillSeats(vote, scores, cast, draw), scores } : byLead(scores);
+    }
     case "weighted":
       return byLead(weightedScores(groups, options));
     case "quadratic":
       return byLead(quadraticScores(groups, options, rules));
     case "score":
-      return byLead(pointScores(groups, options));
+      return byLead(summed(pointScores));
     case "borda":
       return byLead(bordaScores(groups, options, rules));
     case "copeland": {
@@ -104,7 +109,7 @@ function decide(vote: CountInput, cast: CastTotals, draw: Draw): Decided {
       return { ...decision, scores, quota: quota.toString(), rounds };
     }
     case "budget": {
-      const scores = approvalScores(groups, options);
+      const scores = summed(approvalScores);
       const spending = allocateBudget(vote, scores, (support) => measuresOfLeader(support, cast), draw);
       const winners = spending.filter(({ answer }) => answer === "FUNDED").map(({ choice }) => choice);
       return { ...decideMultiWinner(vote, { winners, tied: [], open: 0 }, cast, draw), scores, spending };

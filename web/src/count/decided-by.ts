@@ -17,6 +17,9 @@ export function decidedBy(result: CountResult): Schemas["DecidedBy"] {
       if (drawn !== undefined && winners[0] === drawn) {
         return "DRAW";
       }
+      if (result.election) {
+        return "SEATS";
+      }
       return (
         ({ basic: "APPROVAL", optimistic: "NO_OBJECTION", stv: "SEATS", budget: "BUDGET" } as const)[
           system as "basic"
@@ -46,7 +49,7 @@ function defeatOf(result: CountResult): Schemas["DecidedBy"] {
   if (!hasSupport) {
     return "NO_SUPPORT";
   }
-  return approval?.holds === false
+  return result.election || approval?.holds === false
     ? "APPROVAL"
     : minimumApproval?.holds === false
       ? "MINIMUM_APPROVAL"

@@ -14,6 +14,14 @@ export interface BallotGroup {
   ballots: bigint;
 }
 
+/** All that a secret vote decrypts. */
+export interface Sums {
+  options: readonly bigint[];
+  /** The weight of the blank ballots. */
+  blank: bigint;
+  cast: { weight: bigint; ballots: bigint };
+}
+
 /** Options are numbered from 1. */
 export interface CountInput {
   system: VotingSystem;
@@ -22,11 +30,22 @@ export interface CountInput {
   rules: Rules;
   eligible: ResultDocument["eligible"];
   groups: readonly BallotGroup[];
+  /** In place of the groups, for a secret vote. */
+  sums?: Sums | null;
 }
 
 export function weightOf({ weight, ballots }: BallotGroup): bigint {
   return weight * ballots;
 }
+
+/** Whether this stands for the choice of a secret ballot. */
+export function isEncrypted(choice: Choice | null): choice is Schemas["EncryptedChoice"] {
+  return typeof (choice as Schemas["EncryptedChoice"] | null)?.encrypted === "string";
+}
+
+/** Whether a vote fills seats by approval. */
+export const isElection = (system: string | undefined, { method }: Rules): boolean =>
+  system === "approval" && method?.seats !== undefined;
 
 /** The ranks of a ranking, the best first; a rank can be empty. */
 export function ranksOf(choice: Choice): number[][] {

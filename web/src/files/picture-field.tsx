@@ -1,4 +1,4 @@
-// Shows, replaces and removes an avatar, a logo or a cover. Changes are saved at once.
+// Shows, replaces and removes an avatar, a logo, a cover or a candidate's photo. Changes are saved at once.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ActionButton } from "../components/form/action-button";
@@ -17,6 +17,7 @@ const SIZES = {
   avatar: { longest: 256, isSquare: true },
   logo: { longest: 256, isSquare: true },
   cover: { longest: 2048 },
+  candidate: { longest: 256, isSquare: true },
 } satisfies Record<string, SizeLimits>;
 
 interface Props {

@@ -40,7 +40,7 @@ function headlineOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"]): st
     case "SUCCEEDED":
       return isForOrAgainst(result)
         ? text("accepted")
-        : text(system === "stv" ? "elected" : system === "budget" ? "funded" : "won", {
+        : text(system === "stv" || result.election ? "elected" : system === "budget" ? "funded" : "won", {
             names: namesOf(result, winners),
           });
     case "TIED":
@@ -62,6 +62,9 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
     };
   };
   const scoreOf = (option: number) => formatScore(model.scores[option - 1]?.value ?? Ratio.ZERO, model.scoreScale);
+  if (result.election && (decidedBy === "SEATS" || decidedBy === "APPROVAL")) {
+    return seatsOf(result, result.election, model);
+  }
   switch (decidedBy) {
     case "QUORUM": {
       const { base } = result.quorum;
@@ -94,6 +97,24 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
     case "SURVEY":
       return text(`why.${decidedBy}`);
   }
+}
+
+/** Why seats went as they did, and which stay empty. */
+function seatsOf(
+  result: ResultDocument,
+  { seats, blank, tooFew }: NonNullable<ResultDocument["election"]>,
+  model: TallyViewModel,
+): string {
+  const { winners, tied, drawn, scores } = result;
+  const missed = tooFew.filter((option) => scores[option - 1]?.score !== "0");
+  return [
+    text("seats.filled", { filled: winners.length, seats }),
+    tied.length > 0 && text(drawn ? "seats.drawn" : "seats.tied", { names: namesOf(result, tied) }),
+    winners.length < seats && missed.length > 0 && text("seats.missed", { names: namesOf(result, missed) }),
+    blank !== "0" && text("seats.blank", { votes: formatScore(Ratio.parse(blank), model.scale) }),
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
 /** Describes the winner's lead in the terms of the voting system. */

@@ -1,4 +1,5 @@
 // Describes voting rules in plain sentences.
+import { isElection } from "../count/model";
 import { formatDuration } from "../i18n/durations";
 import { messages } from "../i18n/messages";
 import { formatNumber, formatShare } from "../i18n/numbers";
@@ -27,7 +28,7 @@ export function votingSentences(chosen: Rules, system?: string, scale: WeightSca
     ...(rules.survey ? [text("survey")] : needed(rules, system, scale)),
     rules.inviteesEligible && text("invitees"),
     changes(rules),
-    text(`count.${rules.visibility ?? "PUBLIC_LIVE"}`),
+    rules.secret ? text("secret") : text(`count.${rules.visibility ?? "PUBLIC_LIVE"}`),
     ...ending(rules.ending, scale),
     // A proposal only mentions delegation if it is forbidden: once its vote is open, it is too late to delegate.
     ...(system === undefined || rules.delegation?.depth === "0" ? others : []),
@@ -44,6 +45,10 @@ function presetOf({ preset }: Rules, scale: WeightScale): Rules {
 }
 
 function howToVote(system: string, { method }: Rules): string | null {
+  if (method && isElection(system, { method })) {
+    const seats = Number(method.seats);
+    return text("system.election.how", { seats, most: Number(method.mostApprovals ?? seats) });
+  }
   return text.find(`system.${system}.how`, {
     budget: BigInt(method?.budget ?? 0),
     points: BigInt(method?.most ?? 10),
@@ -55,11 +60,15 @@ function howToVote(system: string, { method }: Rules): string | null {
 function needed(rules: Rules, system: string | undefined, scale: WeightScale) {
   return [
     system === "optimistic" && rules.quorum === undefined ? null : quorumSentence(rules.quorum, scale),
-    approval(rules, system),
+    isElection(system, rules)
+      ? rules.approval && text(`each.${rules.approval.base}`, { share: share(rules.approval) })
+      : approval(rules, system),
     rules.minimumApproval && text("minimum", { much: weight(rules.minimumApproval, scale) }),
     rules.veto && text(`veto.${rules.veto.base}`, { share: share(rules.veto) }),
     rules.defaultOption && text("default-option"),
-    afterTie(rules, system),
+    isElection(system, rules)
+      ? text(`last-seat.${rules.ties === "STATUS_QUO" ? "DEFEAT" : (rules.ties ?? "DEFEAT")}`)
+      : afterTie(rules, system),
   ];
 }
 

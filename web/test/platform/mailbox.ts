@@ -42,7 +42,7 @@ export class Phone {
     this.page = await opened;
   }
 
-  tap(role: "button" | "link" | "radio", name: string | RegExp) {
+  tap(role: "button" | "link" | "radio" | "checkbox", name: string | RegExp) {
     const dialog = this.page.getByRole("dialog").getByRole(role, { name, exact: true });
     return this.tapOn(
       dialog.or(this.page.locator("body:not(:has(dialog[open])) main").getByRole(role, { name, exact: true })),

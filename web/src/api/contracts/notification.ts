@@ -310,7 +310,7 @@ export interface components {
             voteOver: boolean;
         };
         /** @enum {string} */
-        NotificationKind: "INVITED" | "JOINED" | "JOIN_REQUESTED" | "VOTE_OPENED" | "VOTE_ENDS_SOON" | "RESULT" | "DELEGATION" | "REPLY" | "MENTION" | "MODERATION" | "EXECUTION_FAILED" | "MEMBERSHIP_CHANGED";
+        NotificationKind: "INVITED" | "JOINED" | "JOIN_REQUESTED" | "VOTE_OPENED" | "VOTE_ENDS_SOON" | "RESULT" | "DELEGATION" | "REPLY" | "MENTION" | "MODERATION" | "EXECUTION_FAILED" | "MEMBERSHIP_CHANGED" | "TRUSTEE";
         NotificationPage: {
             items: components["schemas"]["Notification"][];
             nextCursor: string | null;
@@ -403,7 +403,7 @@ export interface components {
         /** Format: uuid */
         UUID: string;
         /** @enum {string} */
-        Variant: "SUCCEEDED" | "DEFEATED" | "NO_QUORUM" | "TIED" | "VETOED" | "SURVEY_DONE" | "CANCELED" | "GIVEN" | "TAKEN_BACK" | "REMOVED" | "BANNED" | "REFUSED" | "COMMENT_HIDDEN" | "COMMENT_SHOWN" | "COMMENT_TAKEN_DOWN" | "COMMENT_REPORTED" | "MUTED" | "UNMUTED" | "WEIGHT" | "ROLE";
+        Variant: "SUCCEEDED" | "DEFEATED" | "NO_QUORUM" | "TIED" | "VETOED" | "SURVEY_DONE" | "CANCELED" | "GIVEN" | "TAKEN_BACK" | "REMOVED" | "BANNED" | "REFUSED" | "COMMENT_HIDDEN" | "COMMENT_SHOWN" | "COMMENT_TAKEN_DOWN" | "COMMENT_REPORTED" | "MUTED" | "UNMUTED" | "WEIGHT" | "ROLE" | "BEGIN" | "CONTINUE" | "OPEN";
         Webhook: {
             active: boolean;
             createdAt: components["schemas"]["Instant"];

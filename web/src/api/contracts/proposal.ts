@@ -841,7 +841,7 @@ export interface components {
             misfit?: "SKIP" | "STOP";
             /** @description score: the most points that a ballot can give to one option. */
             most?: string;
-            /** @description budget: how many options a ballot may approve of; 0 for any number. */
+            /** @description budget: how many options a ballot may approve of; 0 for any number. approval with seats: the same, by default as many as there are seats. */
             mostApprovals?: string;
             /** @description approval: whether a ballot may approve of no option. */
             none?: boolean;
@@ -859,10 +859,12 @@ export interface components {
              * @enum {string}
              */
             quota?: "DROOP" | "HAGENBACH_BISCHOFF" | "HARE";
-            /** @description stv: how many options win. */
+            /** @description stv, approval: how many options win. It makes approval an election. */
             seats?: string;
             /** @description The seed of the random order for SEEDED. */
             seed?: string;
+            /** @description approval with seats: whether each voter sees the candidates in another order. */
+            shuffled?: boolean;
             /** @description ranked-choice, stv: how many ranks in a row may be skipped before a ballot is exhausted. */
             skippedRanks?: string;
             /**
@@ -948,7 +950,7 @@ export interface components {
              * @description The stable code of the error, for programs
              * @enum {string}
              */
-            code: "action-not-open" | "action-unfit" | "bad-gateway" | "default-rules-unfit" | "discussion-closed" | "execution-under-way" | "forbidden" | "gateway-timeout" | "headers-too-large" | "idempotency-key-reused" | "internal-error" | "malformed-request" | "membership-unknown" | "method-not-allowed" | "muted" | "not-acceptable" | "not-found" | "own-proposal" | "payload-too-large" | "precondition-failed" | "precondition-required" | "predecessor-unknown" | "proposal-threshold" | "request-timeout" | "schedule-passed" | "space-closed" | "space-limit-reached" | "state-conflict" | "text-unfit" | "too-many-proposals" | "too-many-requests" | "unauthenticated" | "unavailable" | "unsupported-media-type" | "uri-too-long" | "weights-do-not-fit";
+            code: "action-not-open" | "action-unfit" | "bad-gateway" | "default-rules-unfit" | "discussion-closed" | "execution-under-way" | "forbidden" | "gateway-timeout" | "headers-too-large" | "idempotency-key-reused" | "internal-error" | "malformed-request" | "membership-unknown" | "method-not-allowed" | "muted" | "not-acceptable" | "not-found" | "own-proposal" | "payload-too-large" | "precondition-failed" | "precondition-required" | "predecessor-unknown" | "proposal-threshold" | "request-timeout" | "schedule-passed" | "space-closed" | "space-limit-reached" | "state-conflict" | "text-unfit" | "too-heavy-for-secret" | "too-many-proposals" | "too-many-requests" | "unauthenticated" | "unavailable" | "unsupported-media-type" | "uri-too-long" | "weights-do-not-fit";
             /** @description What is wrong with this request, for people */
             detail: string;
             /** @description The rules that the request breaks */
@@ -1139,6 +1141,11 @@ export interface components {
              */
             preset?: "snapshot-basic" | "openzeppelin-governor" | "compound-bravo" | "aragon-majority" | "dao-dao-single" | "realms" | "cosmos-gov" | "debian";
             quorum?: components["schemas"]["QuorumRule"];
+            /**
+             * @description Makes ballots secret, by this protocol. For basic, optimistic, single-choice, approval, budget and score.
+             * @enum {string}
+             */
+            secret?: "belenios-3.3.0";
             /** @description Whether the vote is a survey, which decides nothing. */
             survey?: boolean;
             /**

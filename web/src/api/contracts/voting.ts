@@ -26,6 +26,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/proposals/{id}/ballot/credential": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What I need to encrypt my ballot in a secret vote */
+        get: operations["myCredential"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/proposals/{id}/ballot/preview": {
         parameters: {
             query?: never;
@@ -72,7 +89,7 @@ export interface paths {
         };
         /**
          * The ballots of a proposal as they stand, newest first
-         * @description The current ballot of each voter, with its reason and weight, sorted by each voter's first ballot: a replaced ballot keeps its place. If the rules hide the tally, ballots are hidden too, until the vote is closed or canceled.
+         * @description The current ballot of each voter, with its reason and weight, sorted by each voter's first ballot: a replaced ballot keeps its place. If the rules hide the tally, ballots are hidden too, until the vote is closed or canceled. Those of a secret vote are listed at all times, without their choices.
          */
         get: operations["ballots"];
         put?: never;
@@ -135,6 +152,26 @@ export interface paths {
          * @description A line for `sha256sum --check`. Without names it stays the same once voting has closed.
          */
         get: operations["ballotsChecksum"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/proposals/{id}/ballots/export/encrypted-archive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The archive of a secret vote whose totals are still encrypted
+         * @description Trustees check it before they decrypt. Its result.json has no count, and its outcome is TALLYING.
+         */
+        get: operations["exportEncryptedArchive"];
         put?: never;
         post?: never;
         delete?: never;
@@ -280,6 +317,60 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/proposals/{id}/secret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Who holds the key of a secret vote, its turnout, and who has still to open its result */
+        get: operations["secretVote"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/proposals/{id}/secret/decryption": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Sends my part of decrypting the totals
+         * @description Check the encrypted archive first, as `./dao secret open` does. The result follows within seconds once enough trustees have sent theirs.
+         */
+        put: operations["openResult"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/proposals/{id}/secret/share": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** My encrypted share of the key, as a trustee of this vote */
+        get: operations["myShare"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/proposals/{id}/stream": {
         parameters: {
             query?: never;
@@ -313,6 +404,64 @@ export interface paths {
          */
         get: operations["tally"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/spaces/{spaceId}/trustees": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The trustees of a space, and how far their ceremony is */
+        get: operations["trustees"];
+        /**
+         * Names trustees, and asks them to make their key
+         * @description It ends an unfinished ceremony. The present trustees stay until the new one is over.
+         */
+        put: operations["nameTrustees"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/spaces/{spaceId}/trustees/{groupId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Dismisses trustees, or ends their ceremony
+         * @description Votes that have opened still need them.
+         */
+        delete: operations["dismissTrustees"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/spaces/{spaceId}/trustees/{groupId}/message": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Sends my message of the present round */
+        put: operations["sendCeremonyMessage"];
         post?: never;
         delete?: never;
         options?: never;
@@ -537,6 +686,12 @@ export interface components {
          *     ]
          */
         ApprovedOptions: number[];
+        BallotCredential: {
+            /** @description Signs my ballot */
+            credential: string;
+            /** @description The election of Belenios 3.3.0, byte for byte */
+            election: string;
+        };
         BallotPreview: {
             choice: components["schemas"]["Choice"];
             /**
@@ -554,7 +709,10 @@ export interface components {
             weight?: components["schemas"]["WholeNumber"];
         };
         BallotRequest: {
-            choice: components["schemas"]["Choice"];
+            /** @description Required, unless the vote is secret */
+            choice?: components["schemas"]["Choice"];
+            /** @description Only for a secret vote, in place of choice and reason: the encrypted ballot, as docs/formats/secret-ballots.md describes it */
+            encrypted?: string;
             /**
              * @description Why; public with the ballot
              * @example The benches are needed first.
@@ -592,8 +750,15 @@ export interface components {
             text: string;
             whole: components["schemas"]["WholeNumber"];
         };
+        CeremonyRequest: {
+            /** @description The cert, polynomial or voutput of Belenios 3.3.0, as JSON */
+            message: string;
+            round: components["schemas"]["CeremonyRound"];
+        };
+        /** @enum {string} */
+        CeremonyRound: "CERTIFICATE" | "POLYNOMIAL" | "SHARE";
         /** @description What a ballot says, in the form of the proposal's voting system. Options go by their numbers, from 1. */
-        Choice: components["schemas"]["OneOption"] | components["schemas"]["ApprovedOptions"] | components["schemas"]["Ranking"] | components["schemas"]["Points"];
+        Choice: components["schemas"]["OneOption"] | components["schemas"]["ApprovedOptions"] | components["schemas"]["Ranking"] | components["schemas"]["Points"] | components["schemas"]["EncryptedChoice"];
         /**
          * @description GT for more than, GE for at least
          * @enum {string}
@@ -606,6 +771,10 @@ export interface components {
          * @example 6.25
          */
         DecimalNumber: string;
+        DecryptionRequest: {
+            /** @description The partial decryption of Belenios 3.3.0, byte for byte */
+            decryption: string;
+        };
         /** @description An option that did not stand up to the default option */
         DroppedStep: {
             by: components["schemas"]["Hurdle"];
@@ -632,6 +801,11 @@ export interface components {
              * @description The number of voters, including delegates without own weight, and invitees if the rules count them
              */
             voters: number | null;
+        };
+        /** @description Stands for the choice of a secret ballot, which only its voter knows */
+        EncryptedChoice: {
+            /** @description Of the encrypted ballot */
+            encrypted: components["schemas"]["Sha256"];
         };
         /**
          * @description A whole number or a fraction, as a string
@@ -696,6 +870,10 @@ export interface components {
          * @example 2022-03-10T16:15:50Z
          */
         Instant: string;
+        KeyHolder: {
+            hasOpened: boolean;
+            userId: components["schemas"]["UUID"];
+        };
         ListedVoter: {
             ownWeight: components["schemas"]["WholeNumber"];
             /** @description What others had delegated at the start */
@@ -861,7 +1039,7 @@ export interface components {
              * @description The stable code of the error, for programs
              * @enum {string}
              */
-            code: "already-voted" | "bad-gateway" | "forbidden" | "gateway-timeout" | "headers-too-large" | "idempotency-key-reused" | "internal-error" | "invalid-ballot" | "malformed-request" | "method-not-allowed" | "no-result" | "no-weight-left" | "not-acceptable" | "not-eligible" | "not-found" | "payload-too-large" | "precondition-failed" | "precondition-required" | "request-timeout" | "result-not-ready" | "result-sealed" | "state-conflict" | "too-many-requests" | "unauthenticated" | "unavailable" | "unsupported-media-type" | "uri-too-long" | "withdrawal-not-allowed";
+            code: "already-voted" | "bad-gateway" | "forbidden" | "gateway-timeout" | "headers-too-large" | "idempotency-key-reused" | "internal-error" | "invalid-ballot" | "invalid-trustee-message" | "malformed-request" | "method-not-allowed" | "no-result" | "no-weight-left" | "not-acceptable" | "not-eligible" | "not-found" | "payload-too-large" | "precondition-failed" | "precondition-required" | "request-timeout" | "result-not-ready" | "result-sealed" | "secret-vote" | "state-conflict" | "too-many-requests" | "unauthenticated" | "unavailable" | "unsupported-media-type" | "uri-too-long" | "withdrawal-not-allowed";
             /** @description What is wrong with this request, for people */
             detail: string;
             /** @description The rules that the request breaks */
@@ -981,7 +1159,7 @@ export interface components {
             right: components["schemas"]["WholeNumber"];
             whole: components["schemas"]["WholeNumber"];
         };
-        /** @description The certified result. resultHash is the SHA-256 of its canonical form (RFC 8785). How a system came to its scores stands in rounds, pairs, paths, dropped or spending. */
+        /** @description The certified result. resultHash is the SHA-256 of its canonical form (RFC 8785). How a system came to its scores stands in rounds, pairs, paths, dropped, spending or election. */
         ResultDocument: {
             approval?: components["schemas"]["ResultBar"];
             cast: {
@@ -995,6 +1173,14 @@ export interface components {
                 by: components["schemas"]["Hurdle"];
                 choice: number;
             }[];
+            /** @description approval with seats: how the seats were filled */
+            election?: {
+                /** @description The weight of the blank ballots */
+                blank: components["schemas"]["WholeNumber"];
+                seats: number;
+                /** @description Candidates without a vote or below a threshold */
+                tooFew: number[];
+            };
             /** @description The merkleRoot of the electorate */
             electorateRoot: string | null;
             /** @description All who could have voted */
@@ -1141,6 +1327,30 @@ export interface components {
             score: components["schemas"]["DecimalNumber"];
             text: string;
         };
+        /** @enum {string} */
+        SecretStep: "VOTING" | "ADDING" | "AWAITING_TRUSTEES" | "OPENED" | "CANCELED";
+        SecretVote: {
+            /**
+             * Format: int64
+             * @description The number of ballots that count
+             */
+            ballots: number;
+            /** @description The vote is canceled if its result is not opened by then */
+            openBy: components["schemas"]["Instant"];
+            step: components["schemas"]["SecretStep"];
+            /**
+             * Format: int32
+             * @description How many of them must open the result
+             */
+            threshold: number;
+            /** @description The trustees, by their seats; none if the server alone holds the key */
+            trustees: components["schemas"]["KeyHolder"][];
+            /**
+             * Format: int64
+             * @description The size of the electorate
+             */
+            voters: number;
+        };
         /** @description A SHA-256 in lower-case hexadecimal digits */
         Sha256: string;
         /** @description With explain=true: the arithmetic step by step. Each step has a code, and the numbers and names of its sentence. */
@@ -1172,6 +1382,50 @@ export interface components {
          * @enum {string}
          */
         TieBreak: "LISTED" | "REVERSED" | "EARLIER_ROUNDS" | "SEEDED";
+        Trustee: {
+            /** @description Whether the trustee is no longer a member of the space */
+            hasLeft: boolean;
+            /** @description Whether the message of the present round is there */
+            hasSent: boolean;
+            userId: components["schemas"]["UUID"];
+        };
+        TrusteeGroup: {
+            /** @description The messages of the first round, once all are there */
+            certificates: string[];
+            id: components["schemas"]["UUID"];
+            namedAt: components["schemas"]["Instant"];
+            namedBy: components["schemas"]["UUID"];
+            /** @description Those of the second round; only for the trustees themselves, during the third */
+            polynomials: string[];
+            /** @description Null when the ceremony is over */
+            round: components["schemas"]["CeremonyRound"] | null;
+            /**
+             * Format: int32
+             * @description How many must open a result
+             */
+            threshold: number;
+            /** @description By their seats */
+            trustees: components["schemas"]["Trustee"][];
+        };
+        Trustees: {
+            /** @description Those whose ceremony is not over */
+            forming: components["schemas"]["TrusteeGroup"] | null;
+            /** @description Those who hold the key of secret votes that open now; null if the server alone does */
+            ready: components["schemas"]["TrusteeGroup"] | null;
+        };
+        TrusteeShare: {
+            /** @description Encrypted; only the trustee's code opens it */
+            share: string;
+        };
+        TrusteesRequest: {
+            /**
+             * Format: int32
+             * @description How many of them must open a result
+             */
+            threshold: number;
+            /** @description Members of the space */
+            userIds: string[];
+        };
         /** @description How many voted, and how many could have */
         TurnoutStep: {
             ballots: components["schemas"]["WholeNumber"];
@@ -1339,6 +1593,28 @@ export interface operations {
         requestBody?: never;
         responses: never;
     };
+    myCredential: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The election and my credential */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BallotCredential"];
+                };
+            };
+        };
+    };
     previewBallot: {
         parameters: {
             query?: never;
@@ -1486,6 +1762,31 @@ export interface operations {
                 };
                 content: {
                     "text/plain": string;
+                };
+            };
+        };
+    };
+    exportEncryptedArchive: {
+        parameters: {
+            query?: {
+                /** @description The size of an earlier checkpoint */
+                since?: number;
+            };
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The archive */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
                 };
             };
         };
@@ -1659,6 +1960,74 @@ export interface operations {
             };
         };
     };
+    secretVote: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SecretVote"];
+                };
+            };
+        };
+    };
+    openResult: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DecryptionRequest"];
+            };
+        };
+        responses: {
+            /** @description It is stored, or no longer needed */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    myShare: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The share */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrusteeShare"];
+                };
+            };
+        };
+    };
     streamTally: {
         parameters: {
             query?: never;
@@ -1710,6 +2079,104 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TallyView"];
+                };
+            };
+        };
+    };
+    trustees: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                spaceId: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The trustees */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Trustees"];
+                };
+            };
+        };
+    };
+    nameTrustees: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                spaceId: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TrusteesRequest"];
+            };
+        };
+        responses: {
+            /** @description The trustees */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Trustees"];
+                };
+            };
+        };
+    };
+    dismissTrustees: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                groupId: components["schemas"]["UUID"];
+                spaceId: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The trustees */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Trustees"];
+                };
+            };
+        };
+    };
+    sendCeremonyMessage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                groupId: components["schemas"]["UUID"];
+                spaceId: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CeremonyRequest"];
+            };
+        };
+        responses: {
+            /** @description The trustees */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Trustees"];
                 };
             };
         };

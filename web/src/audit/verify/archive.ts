@@ -33,6 +33,10 @@ export class Archive {
     return new Response(await this.unpack(name)).text();
   }
 
+  async bytes(name: string): Promise<Uint8Array> {
+    return new Uint8Array(await new Response(await this.unpack(name)).arrayBuffer());
+  }
+
   /** One line after another, because the ballots of a large vote do not fit into one string. */
   async *lines(name: string): AsyncGenerator<string> {
     const reader = (await this.unpack(name)).getReader();

@@ -1,6 +1,8 @@
 // Checks each ballot against its receipt, the log, the rules and the electorate, and groups them for the count.
+
 import type { Schemas } from "../../api/types";
 import type { BallotGroup } from "../../count/model";
+import { isEncrypted } from "../../count/model";
 import { canonicalJson } from "../canonical-json";
 import { hasValidHash } from "../receipt";
 import { sha256Hex } from "../sha256";
@@ -26,10 +28,18 @@ interface Context {
   electorate: Electorate;
 }
 
+/** A secret ballot that counts. */
+export interface SecretBallot {
+  voterId: string;
+  hash: string;
+  weight: bigint;
+}
+
 export interface Ballots {
   /** By the id of the voter. */
   counted: Map<string, { revision: number; ballotHash: string }>;
   groups: BallotGroup[];
+  secret: SecretBallot[];
   represented: bigint;
 }
 
@@ -50,6 +60,7 @@ export async function checkBallots(
   const { takenBack, represented } = delegatedAfter(electorate, counted);
   const rulesHash = await sha256Hex(canonicalJson(vote.rules));
   const groups = new Map<string, BallotGroup>();
+  const secret: SecretBallot[] = [];
   let done = 0;
   for await (const line of archive.lines("ballots.jsonl")) {
     onProgress(done++ / counted.size);
@@ -65,7 +76,12 @@ export async function checkBallots(
     findings.require(await matches(ballot, receipt, vote.id), "ballot", voterId);
     findings.require(BigInt(ballot.weight) === weight && weight <= cast && cast <= frozen, "weight", voterId);
     const isAllowed = receipt.rulesHash === rulesHash && keepsToRules(receipt, vote);
-    if (findings.require(isAllowed, "invalid", voterId)) {
+    if (!findings.require(isAllowed, "invalid", voterId) || weight === 0n) {
+      continue;
+    }
+    if (isEncrypted(receipt.choice)) {
+      secret.push({ voterId, hash: receipt.choice.encrypted, weight });
+    } else {
       const name = `${weight} ${canonicalJson(receipt.choice)}`;
       groups.set(name, { choice: receipt.choice, weight, ballots: (groups.get(name)?.ballots ?? 0n) + 1n });
     }
@@ -73,7 +89,7 @@ export async function checkBallots(
   if (context.records.isLogged) {
     checkOrder(counted, context, findings);
   }
-  return { counted, groups: [...groups.values()], represented };
+  return { counted, groups: [...groups.values()], secret, represented };
 }
 
 async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], proposalId: string): Promise<boolean> {
@@ -97,14 +113,14 @@ function keepsToRules(
     Date.parse(result.startsAt) <= at &&
     at <= Date.parse(result.endsAt) &&
     (revision === 1 || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&
-    isValidChoice(choice, choices.length, rules)
+    (rules.secret ? isEncrypted(choice) : isValidChoice(choice, choices.length, rules))
   );
 }
 
 /** The archive does not show replaced ballots. So each entry without content must be one that a later ballot replaces. */
 function checkOrder(counted: Ballots["counted"], { numbers, records }: Context, findings: Findings): void {
   const opened = records.of("ELECTORATE")[0]?.number ?? -1;
-  const closed = records.of("RESULT")[0]?.number ?? numbers.size;
+  const closed = [...records.of("SECRET_TALLY"), ...records.of("RESULT")][0]?.number ?? numbers.size;
   const replaces = new Map(records.all.map(({ number }) => [number, 0]));
   for (const [voterId, { revision, ballotHash }] of counted) {
     const number = numbers.get(ballotHash) ?? -1;

@@ -14,6 +14,7 @@ export type Kind =
   | "weight"
   | "invalid"
   | "dropped"
+  | "encrypted"
   | "recount"
   | "receipt-changed"
   | "receipt-other"

@@ -16,6 +16,9 @@ export interface ShownVote {
   result: ResultDocument;
 }
 
+/** False for a secret vote whose totals are still encrypted: its `result` has only times and ids. */
+export const hasResult = ({ rules, outcome }: ShownVote): boolean => !(rules.secret && outcome === "TALLYING");
+
 export interface LoggedRecord {
   /** Its place among the entries of the vote. */
   number: number;
@@ -76,7 +79,9 @@ async function compare(records: Records, vote: ShownVote, findings: Findings): P
   };
   expectOne("PUBLISHED", wording, "wording");
   expectOne("ELECTORATE", { merkleRoot: result.electorateRoot }, "electorate");
-  expectOne("RESULT", { resultHash: await sha256Hex(canonicalJson(result)) }, "result");
+  if (hasResult(vote)) {
+    expectOne("RESULT", { resultHash: await sha256Hex(canonicalJson(result)) }, "result");
+  }
   const end = records.of("END_MOVED").at(-1) ?? published;
   findings.require(published?.number === 0 && end?.fields.endsAt === result.endsAt, "wording");
   findings.require(records.of("CANCELED").length === 0, "result");

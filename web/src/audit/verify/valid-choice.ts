@@ -29,9 +29,12 @@ export function isValidChoice(choice: unknown, options: number, { system, method
 
   switch (system) {
     case "approval":
-      return isSet(choice) && (choice.length > 0 || method.none === true);
     case "budget":
-      return isSet(choice) && choice.length > 0 && choice.length <= (Number(method.mostApprovals) || options);
+      return (
+        isSet(choice) &&
+        (choice.length > 0 || method.none === true) &&
+        choice.length <= (Number(method.mostApprovals) || options)
+      );
     case "weighted":
     case "quadratic":
       return arePoints(MAX_POINTS, MAX_POINTS);

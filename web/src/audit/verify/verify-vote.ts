@@ -1,5 +1,7 @@
 // Verifies a decided vote with its archive. `./dao verify` does the same: docs/formats/archive.md.
+
 import { Problem } from "../../api/problem";
+import type { PublicData } from "../../secret/public-data";
 import { canonicalJson } from "../canonical-json";
 import { type Checkpoint, isCheckpointSigned, parseCheckpoint } from "../log/note";
 import { continueLog } from "../log/remembered";
@@ -10,7 +12,7 @@ import { type Ballots, checkBallots } from "./ballots";
 import { checkElectorate } from "./electorate";
 import { checkEntries, type Entries, searchGaps } from "./entries";
 import { Findings } from "./findings";
-import { checkRecords, type ShownVote } from "./records";
+import { checkRecords, hasResult, type ShownVote } from "./records";
 
 /** What was read from an archive. */
 export interface VerifiedVote {
@@ -20,6 +22,8 @@ export interface VerifiedVote {
   counted: Ballots["counted"];
   /** False for a vote from before the platform had a log. */
   isLogged: boolean;
+  /** The checked public data of a secret vote. */
+  secret: PublicData | null;
 }
 
 export interface Verification {
@@ -75,11 +79,25 @@ async function check(
   const records = await checkRecords(archive, vote, entries.numbers, findings);
   const electorate = await checkElectorate(archive, result.electorateRoot ?? "", records, findings);
   const context = { vote, numbers: entries.numbers, records, electorate };
-  const { counted, groups, represented } = await checkBallots(archive, context, findings, onProgress);
+  const {
+    counted,
+    groups,
+    secret: ballots,
+    represented,
+  } = await checkBallots(archive, context, findings, rules.secret ? () => {} : onProgress);
+  const secret =
+    rules.secret &&
+    (await (await import("./secret")).checkSecret(archive, { vote, records, ballots }, findings, onProgress));
+  const read = { checkpoint, keys, entries, counted, isLogged: records.isLogged, secret: secret ? secret.data : null };
+  const sums = secret ? secret.sums : null;
+  if (rules.secret && sums === null) {
+    findings.require(!hasResult(vote), "encrypted");
+    return read;
+  }
 
   const eligible = { weight: String(electorate.total), voters: String(electorate.size) };
   const frame = { ...result, proposalId: vote.id, system: rules.system ?? result.system, eligible };
-  const isSame = (await recount(vote, frame, groups, represented)) === (await sha256Hex(canonicalJson(result)));
+  const isSame = (await recount(vote, frame, groups, represented, sums)) === (await sha256Hex(canonicalJson(result)));
   findings.require(isSame && vote.outcome === result.outcome, "recount");
-  return { checkpoint, keys, entries, counted, isLogged: records.isLogged };
+  return read;
 }

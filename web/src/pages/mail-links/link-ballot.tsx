@@ -1,6 +1,8 @@
 // Shows the proposal and the ballot to the holder of a personal voting link.
+
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { bodyToShow } from "../../ballots/candidates";
 import { FileAccessContext } from "../../components/file/file-access";
 import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
@@ -45,11 +47,11 @@ export function LinkBallot({ id, grant: { voter, space } }: { id: string; grant:
             </Notice>
             {proposal.body.length > MAX_SHORT_BODY && <JumpToVoteButton />}
             <FileAccessContext.Provider value={space.visibility === "PRIVATE" ? SIGNED : OPEN}>
-              <Markdown>{proposal.body}</Markdown>
+              <Markdown>{bodyToShow(proposal)}</Markdown>
+              <div id="vote" tabIndex={-1}>
+                <VotePanel proposal={proposal} voter={{ id: voter.id, space }} />
+              </div>
             </FileAccessContext.Provider>
-            <div id="vote" tabIndex={-1}>
-              <VotePanel proposal={proposal} voter={{ id: voter.id, space }} />
-            </div>
             <p>
               <a href="/">{text("ballot.more")}</a>
             </p>

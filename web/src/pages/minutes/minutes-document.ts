@@ -64,6 +64,7 @@ function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Bloc
       rows: [
         [text("eligible"), people(voters, weight)],
         [text("cast"), people(result.cast.ballots, result.cast.weight)],
+        ...(proposal.rules?.secret ? [[text("secret"), text("secret.how")]] : []),
         ...(represented && represented !== "0" ? [[text("represented"), formatNumber(represented)]] : []),
         ...thresholds,
       ],

@@ -5,6 +5,9 @@ import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
+/** Cancels a secret vote that cannot have a result. */
+const PLATFORM = "00000000-0000-0000-0000-000000000000";
+
 /** The notices above a proposal's text: that it is a draft, was stopped, or belongs to a runoff. */
 export function ProposalNotices({ proposal }: { proposal: Schemas["Proposal"] }) {
   const { id, authorId, state, cancellation, veto, runoffOf, runoffProposalId } = proposal;
@@ -18,7 +21,10 @@ export function ProposalNotices({ proposal }: { proposal: Schemas["Proposal"] })
           </a>
         </Notice>
       )}
-      {cancellation && (
+      {cancellation?.by === PLATFORM && (
+        <Notice icon="close">{text(proposal.startedAt ? "failed.not-opened" : "failed.too-large")}</Notice>
+      )}
+      {cancellation && cancellation.by !== PLATFORM && (
         <StoppedNotice kind={cancellation.by === authorId ? "withdrawn" : "canceled"} stop={cancellation} />
       )}
       {!cancellation && veto && <StoppedNotice kind="vetoed" stop={veto} />}

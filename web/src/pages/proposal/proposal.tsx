@@ -5,6 +5,7 @@ import type { Problem } from "../../api/problem";
 import { useGet } from "../../api/queries";
 import { useRecentSpaceOverview } from "../../api/space-overview";
 import type { Schemas } from "../../api/types";
+import { bodyToShow } from "../../ballots/candidates";
 import { Await, type Loaded } from "../../components/loading/await";
 import { lazy } from "../../components/loading/lazy";
 import { Page } from "../../components/page/page";
@@ -100,7 +101,7 @@ function ProposalContent({ proposal, overview, reload }: ContentProps) {
           {isVotingOver(proposal) && vote}
           <section>
             <h2 class="hidden">{text("text")}</h2>
-            <Markdown>{proposal.body}</Markdown>
+            <Markdown>{bodyToShow(proposal)}</Markdown>
           </section>
           {!isVotingOver(proposal) && !isDraft && vote}
           {canManage(context.role) && <TurnoutLink proposal={proposal} />}

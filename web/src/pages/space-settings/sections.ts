@@ -25,6 +25,7 @@ export const SECTION_GROUPS = [
     parts: [
       { name: "rules", isOpenTo: canManage },
       { name: "decisions", isOpenTo: isMember },
+      { name: "trustees", isOpenTo: isMember },
       { name: "comments", isOpenTo: canModerate },
     ],
   },

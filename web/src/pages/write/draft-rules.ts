@@ -30,6 +30,23 @@ export function hasOptions(system: string): boolean {
   return system !== "basic" && system !== "optimistic";
 }
 
+/** Whether a system needs only totals. */
+export function canBeSecret(system: string): boolean {
+  return ["basic", "optimistic", "single-choice", "approval", "budget", "score"].includes(system);
+}
+
+/** The draft's own rules with or without secrecy. What does not go with it is switched off. */
+export function withSecrecy({ secret, ...own }: Rules, isSecret: boolean, settings: Schemas["SpaceSettings"]): Rules {
+  if (!isSecret) {
+    const { visibility: _, ...open } = own;
+    return secret ? open : own;
+  }
+  const { ending, quorum } = effectiveRules(own, settings);
+  const byTurnout = ["CAST", "TURNOUT", "PRESENT_OR_REPRESENTED"].includes(quorum?.base ?? "CAST");
+  const extension = byTurnout && ending?.extensionSeconds ? { extensionSeconds: ending.extensionSeconds } : {};
+  return { ...own, secret: "belenios-3.3.0", visibility: "HIDDEN_UNTIL_CLOSE", ...(ending && { ending: extension }) };
+}
+
 /** The draft's own rules over the defaults of the space. */
 export function effectiveRules(own: Schemas["Rules"], { defaultRules }: Schemas["SpaceSettings"]): Rules {
   return { ...((defaultRules ?? {}) as Rules), ...own };

@@ -24,7 +24,7 @@ const text = messages<typeof import("../../i18n/write.en.json")>("write");
 const placeholder = <Skeleton rows={2} lines={3} />;
 const VIEWS: Record<StepName, ComponentType<StepProps>> = {
   text: TextStep,
-  vote: lazy(() => import("./vote/vote-step"), ["rules"], placeholder),
+  vote: lazy(() => import("./vote/vote-step"), ["files", "rules"], placeholder),
   time: lazy(() => import("./time/time-step"), ["rules"], placeholder),
   actions: lazy(() => import("./actions/actions-step"), ["actions", "roles", "rules"], placeholder),
   check: lazy(() => import("./review/review-step"), ["actions", "roles", "rules"], placeholder),

@@ -1,4 +1,5 @@
 // The first step of a new proposal, which creates the draft; or the rule of the space that forbids proposing.
+import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
@@ -80,6 +81,11 @@ function BlockedNotice({ reason, slug }: { reason: string; slug: string }) {
 function FirstStepForm({ space, settings }: { space: Schemas["Space"]; settings: Schemas["SpaceSettings"] }) {
   const [value, change, sent] = useDraft(`write/new/${space.id}`, EMPTY_TEXT);
   const idempotencyKey = useIdempotencyKey();
+  const [template, setTemplate] = useState("");
+  const startBoard = () => {
+    setTemplate("&board");
+    change({ ...value, title: text("board.title", { space: space.name }), body: text("board.body") });
+  };
   const send = async () => {
     throwIfInvalid(validateText(value));
     const { title, body, labels } = value;
@@ -93,12 +99,21 @@ function FirstStepForm({ space, settings }: { space: Schemas["Space"]; settings:
     sent();
     // Going back leads to the draft, not to an empty form.
     history.replaceState({ scroll: 0 }, "", `/write/${created.data.id}`);
-    await navigate(`/write/${created.data.id}?step=vote`);
+    await navigate(`/write/${created.data.id}?step=vote${template}`);
   };
   return (
     <SpaceFilesProvider space={space}>
       <StepList id={null} current="text" />
+      {value.title === "" && value.body === "" && (
+        <p class="row">
+          <span>{text("template")}</span>
+          <button type="button" class="button small" onClick={startBoard}>
+            {text("board")}
+          </button>
+        </p>
+      )}
       <Form
+        key={template}
         action={text("step.text.next")}
         onSubmit={send}
         secondaryAction={<span class="quiet small">{text("kept")}</span>}

@@ -271,6 +271,7 @@ export const CALLS = {
     [`GET ${TREES}/electorate/${ADA}/received`, 200],
   ],
   "notifications and webhooks": [
+    [`GET /spaces/${HARBOUR_ID}/trustees`, 200],
     [`GET ${QUAY}/turnout`, 200],
     [`GET ${QUAY}/turnout`, 403, { as: "newcomer" }],
     [`GET ${QUAY}/turnout/missing-voters`, 200],

@@ -1,4 +1,4 @@
-// Verifies the archives that TamperingIT has recorded after changing a real database.
+// Verifies the archives that TamperingIT and SecretTamperingIT have recorded after changing a real database.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { Archive } from "../../../src/audit/verify/archive";
@@ -7,7 +7,6 @@ import { verifyArchive } from "../../../src/audit/verify/verify-vote";
 const FOLDER = new URL("../../../../contracts/archives/", import.meta.url);
 
 const FOUND = {
-  untouched: [],
   "dropped-ballot": ["dropped", "recount"],
   "added-ballot": ["ballot"],
   "earlier-ballot-put-back": ["dropped"],
@@ -25,7 +24,15 @@ const FOUND = {
   "cut-before-the-result": ["weight", "recount"],
   "edited-proposal": ["wording"],
   "another-order": ["entries"],
+  "secret-two-votes": ["encrypted"],
+  "secret-copied-ballot": ["encrypted"],
+  "secret-other-credential": ["ballot"],
+  "secret-outside-the-group": ["encrypted"],
+  "secret-changed-total": ["encrypted"],
+  "secret-wrong-decryption": ["encrypted"],
+  "secret-changed-weight": ["encrypted"],
 };
+const PROVED = ["untouched", "secret-untouched", "secret-in-browser", "secret-still-encrypted"];
 
 async function verify(name, change = (shown) => shown) {
   const zip = new Blob([readFileSync(new URL(`${name}.zip`, FOLDER))]);
@@ -37,18 +44,14 @@ async function verify(name, change = (shown) => shown) {
 }
 
 it("has an expectation for each recorded archive", () => {
-  expect(readdirSync(FOLDER).sort()).toEqual(
-    Object.keys(FOUND)
-      .map((name) => `${name}.zip`)
-      .sort(),
-  );
+  expect(readdirSync(FOLDER).sort()).toEqual([...PROVED, ...Object.keys(FOUND)].map((name) => `${name}.zip`).sort());
 });
 
-it("proves the untouched vote", async () => {
-  expect(await verify("untouched")).toEqual({ wrong: [], isProved: true });
+it.each(PROVED)("proves %s", async (name) => {
+  expect(await verify(name)).toEqual({ wrong: [], isProved: true });
 });
 
-it.each(Object.entries(FOUND).slice(1))("rejects %s", async (name, kinds) => {
+it.each(Object.entries(FOUND))("rejects %s", async (name, kinds) => {
   expect((await verify(name)).wrong).toEqual(expect.arrayContaining(kinds));
 });
 

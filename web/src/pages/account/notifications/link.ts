@@ -12,6 +12,9 @@ export function linkOf(notification: Schemas["Notification"]): string {
   if (spaceId === null) {
     return "/notifications";
   }
+  if (kind === "TRUSTEE") {
+    return `/s/${spaceId}/settings/trustees`;
+  }
   if (kind === "MEMBERSHIP_CHANGED") {
     return `/s/${spaceId}/log?show=mine`;
   }

@@ -23,6 +23,7 @@ const ICONS: Record<Notification["kind"], IconName> = {
   MODERATION: "alert",
   EXECUTION_FAILED: "alert",
   MEMBERSHIP_CHANGED: "people",
+  TRUSTEE: "key",
 };
 
 /** One notification in the inbox, as a sentence that links to its subject. */

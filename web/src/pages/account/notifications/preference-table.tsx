@@ -12,7 +12,7 @@ const GROUPS: Readonly<Record<"votes" | "talk" | "members" | "duties", readonly 
   votes: ["VOTE_OPENED", "VOTE_ENDS_SOON", "RESULT", "DELEGATION"],
   talk: ["MENTION", "REPLY", "MODERATION"],
   members: ["INVITED", "JOINED", "MEMBERSHIP_CHANGED"],
-  duties: ["JOIN_REQUESTED", "EXECUTION_FAILED"],
+  duties: ["JOIN_REQUESTED", "EXECUTION_FAILED", "TRUSTEE"],
 };
 
 interface Props {

@@ -59,7 +59,7 @@ function Checks({ proposal, result }: { proposal: Schemas["Proposal"]; result: S
       </Section>
       {result && (
         <Section title={text("archive")}>
-          <Downloads id={proposal.id} />
+          <Downloads id={proposal.id} isSecret={!!proposal.rules?.secret} />
         </Section>
       )}
     </>

@@ -7,7 +7,7 @@ import { messages } from "../../../i18n/messages";
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
 /** Offers the files of a decided vote, for the minutes and for other programs. */
-export function Downloads({ id }: { id: string }) {
+export function Downloads({ id, isSecret }: { id: string; isSecret: boolean }) {
   const path = { id };
   const button = (label: string, download: () => Promise<File>) => (
     <ActionButton onPress={async () => saveFile(await download())}>
@@ -26,9 +26,10 @@ export function Downloads({ id }: { id: string }) {
         {button(text("count.save-table"), () =>
           api.file("/api/v1/proposals/{id}/ballots/export", { path, query: { format: "csv" } }),
         )}
-        {button(text("count.save-vote"), () => api.file("/api/v1/proposals/{id}/ballots/export/vote-file", { path }))}
+        {!isSecret &&
+          button(text("count.save-vote"), () => api.file("/api/v1/proposals/{id}/ballots/export/vote-file", { path }))}
       </div>
-      <p class="quiet small">{text("count.tools")}</p>
+      <p class="quiet small">{text(isSecret ? "archive.belenios" : "count.tools")}</p>
     </div>
   );
 }

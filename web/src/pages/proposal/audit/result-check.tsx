@@ -40,6 +40,7 @@ function Verdict({ proposal, result: { result, resultHash }, findings, read }: P
   const { ballots, weight } = result.cast;
   const counted = [
     { title: text("count.sum", { count: Number(ballots), weight: formatWeight(BigInt(weight), proposal) }) },
+    ...(read.secret ? [{ title: text("encrypted") }] : []),
     { title: text("count.result") },
   ];
   const logged = [

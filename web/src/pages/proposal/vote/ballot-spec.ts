@@ -1,14 +1,20 @@
 // Derives from a proposal what its ballots look like, and whether they are hidden.
+
 import type { Schemas } from "../../../api/types";
+import { splitProfiles } from "../../../ballots/candidates";
 import type { BallotSpec } from "../../../ballots/kinds";
 import type { VotingSystem } from "../../../count/model";
+import { isElection } from "../../../count/model";
 import { choiceName } from "../../../i18n/choice-name";
 
 /** Whether the tally and the ballots are hidden now. The API answers 423 for them. */
 export function isSealed({ state, rules }: Schemas["Proposal"]): boolean {
-  return state === "ACTIVE" && rules?.visibility === "HIDDEN_UNTIL_CLOSE";
+  return (
+    (state === "ACTIVE" && rules?.visibility === "HIDDEN_UNTIL_CLOSE") || (state === "CANCELED" && !!rules?.secret)
+  );
 }
 
-export function ballotSpecOf({ system, rules, choices }: Schemas["Proposal"]): BallotSpec {
-  return { system: system as VotingSystem, rules: rules ?? {}, choices: choices.map(choiceName) };
+export function ballotSpecOf({ system, rules, choices, body }: Schemas["Proposal"]): BallotSpec {
+  const photos = isElection(system, rules ?? {}) ? splitProfiles(body, choices).profiles.map(({ photo }) => photo) : [];
+  return { system: system as VotingSystem, rules: rules ?? {}, choices: choices.map(choiceName), photos };
 }

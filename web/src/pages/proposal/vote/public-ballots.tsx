@@ -20,7 +20,7 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
             <PersonById id={voterId} />
             <span class="quiet small">{text("weight", { weight: formatWeight(weight, proposal) })}</span>
           </p>
-          <ChoiceSummary {...ballotSpecOf(proposal)} choice={choice} />
+          {!proposal.rules?.secret && <ChoiceSummary {...ballotSpecOf(proposal)} choice={choice} />}
           {reason && <blockquote dir="auto">{reason}</blockquote>}
         </div>
       )}

@@ -1,4 +1,5 @@
 // The user's stored ballot with its receipt, and the button to change it.
+
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { api } from "../../../api/client";
@@ -11,6 +12,7 @@ import { Disclosure } from "../../../components/page/disclosure";
 import { Icon } from "../../../components/picture/icon";
 import { CopyButton } from "../../../components/text/copy-button";
 import { Time, useNow } from "../../../components/text/time";
+import { isEncrypted } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
 import { ballotSpecOf } from "./ballot-spec";
 
@@ -55,6 +57,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
       </h3>
       <div class="ballot-paper">
         <ChoiceSummary {...ballotSpecOf(proposal)} choice={choice} />
+        {isEncrypted(choice) && <p class="small">{text("secret.stored")}</p>}
         {reason && <blockquote dir="auto">{reason}</blockquote>}
         <p class="quiet small">
           <Time at={receipt.castAt} />

@@ -20,6 +20,7 @@ const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 /** Counting takes a few seconds. */
 const POLL_INTERVAL = 4000;
 
+const SecretOpening = lazy(() => import("./secret/secret-opening"), ["secret"], <Skeleton />);
 const VoterList = lazy(() => import("./voter-list"), [], <Skeleton />);
 const DelegatedVotes = lazy(() => import("./delegated-votes"), [], <Skeleton />);
 
@@ -43,6 +44,8 @@ export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
         <div class="card">
           {data ? (
             <ResultView result={data.result} rules={rules ?? {}} decidedBy={data.decidedBy} scale={proposal} />
+          ) : isCounting && rules?.secret ? (
+            <SecretOpening proposal={proposal} />
           ) : isCounting ? (
             <p class="row" role="status">
               <Icon name="clock" />
@@ -65,9 +68,11 @@ export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
       </Section>
       <div class="folds">
         {mine && (
-          <Disclosure title={text("mine")}>{() => <StoredBallot proposal={proposal} ballot={mine} />}</Disclosure>
+          <Disclosure title={text(rules?.secret ? "secret.mine" : "mine")}>
+            {() => <StoredBallot proposal={proposal} ballot={mine} />}
+          </Disclosure>
         )}
-        {data && <WhoVotedHow proposal={proposal} />}
+        {(data || rules?.secret) && <WhoVotedHow proposal={proposal} />}
         {data && <Disclosure title={text("voters")}>{() => <VoterList proposal={proposal} />}</Disclosure>}
         {data && rules?.delegation?.depth !== "0" && (
           <Disclosure title={text("delegated")}>{() => <DelegatedVotes proposal={proposal} />}</Disclosure>

@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { useLiveTally } from "../../../api/live-tally";
-
 import type { Schemas } from "../../../api/types";
+import { lazy } from "../../../components/loading/lazy";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
@@ -15,6 +15,8 @@ import { type LinkVoter, useVoter, VoterContext } from "./voter-context";
 import { WhoVotedHow } from "./who-voted-how";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
+
+const SecretTurnout = lazy(() => import("./secret/secret-turnout"), ["secret"], null);
 
 interface Props {
   proposal: Schemas["Proposal"];
@@ -80,13 +82,19 @@ function VotePhase({ proposal }: Props) {
 function OpenVote({ proposal, live }: Props & { live: ReturnType<typeof useLiveTally> }) {
   const [isReady, setReady] = useState(false);
   const [revision, setRevision] = useState(0);
+  const isSecret = !!proposal.rules?.secret;
   const isKnown = isReady && (isSealed(proposal) || live.tally !== null || live.problem !== null);
   return (
     <div class={isKnown ? "vote" : "vote waiting"}>
       <MyVote proposal={proposal} onReady={() => setReady(true)} onCast={setRevision} />
-      {isKnown && <LiveTally proposal={proposal} live={live} />}
+      {isKnown &&
+        (isSecret ? (
+          <SecretTurnout key={`turnout ${revision}`} id={proposal.id} />
+        ) : (
+          <LiveTally proposal={proposal} live={live} />
+        ))}
       {/* The key closes a list that does not have the voter's new ballot. */}
-      {isKnown && live.tally !== null && <WhoVotedHow key={revision} proposal={proposal} />}
+      {isKnown && (isSecret || live.tally !== null) && <WhoVotedHow key={revision} proposal={proposal} />}
     </div>
   );
 }

@@ -12,6 +12,8 @@ const PublicBallots = lazy(() => import("./public-ballots"), [], <Skeleton />);
 /** A disclosure that loads the public ballots when it is opened. The token of a link cannot read them. */
 export function WhoVotedHow({ proposal }: { proposal: Schemas["Proposal"] }) {
   return useVoter().hasOnlyLink ? null : (
-    <Disclosure title={text("all-votes")}>{() => <PublicBallots proposal={proposal} />}</Disclosure>
+    <Disclosure title={text(proposal.rules?.secret ? "secret.who" : "all-votes")}>
+      {() => <PublicBallots proposal={proposal} />}
+    </Disclosure>
   );
 }

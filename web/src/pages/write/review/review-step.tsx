@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
 import { ActionButton } from "../../../components/form/action-button";
+import { lazy } from "../../../components/loading/lazy";
 import { confirm } from "../../../components/overlay/dialog";
 import { toast } from "../../../components/overlay/toast";
 import { Notice } from "../../../components/page/notice";
@@ -28,6 +29,8 @@ import { WhoCanVote } from "./who-can-vote";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
+const SecretAdvice = lazy(() => import("./secret-advice"), ["secret"], null);
+
 /** The last step of a draft: a summary of everything, and the buttons to publish or discard it. */
 export default function ReviewStep({ session, settings, member }: StepProps) {
   const draft = useStore(session.proposal);
@@ -52,6 +55,7 @@ export default function ReviewStep({ session, settings, member }: StepProps) {
     <div class="stack">
       <Summary draft={draft} settings={settings} rules={rules} scale={scale} />
       {member && <WhoCanVote electorate={electorate} visibility={member.space.visibility} rules={rules} />}
+      {member && rules.secret && <SecretAdvice space={member.space} voters={electorate.size.data?.voters} />}
       {adviceFor(draft).map((advice) => (
         <Notice key={advice}>{text(advice)}</Notice>
       ))}

@@ -35,16 +35,18 @@ export function RuleFields({ system, own, settings, scale, onChange }: Props) {
       <details>
         <summary>{text("rules.change")}</summary>
         <div class="stack">
-          {fieldsOf(system).map(([name, options]) => (
-            <RuleSelect
-              key={name}
-              name={name}
-              own={own[name]}
-              defaultValue={{ ...DEFAULTS, ...settings.defaultRules }[name]}
-              options={options}
-              onChange={(value) => set(name, value)}
-            />
-          ))}
+          {fieldsOf(system)
+            .filter(([name]) => !(own.secret && name === "visibility"))
+            .map(([name, options]) => (
+              <RuleSelect
+                key={name}
+                name={name}
+                own={own[name]}
+                defaultValue={{ ...DEFAULTS, ...settings.defaultRules }[name]}
+                options={options}
+                onChange={(value) => set(name, value)}
+              />
+            ))}
         </div>
       </details>
     </section>

@@ -1,4 +1,5 @@
 // Tells the voter, before casting, their weight, who will see the ballot, and whether it can be changed.
+import { useGet } from "../../../../api/queries";
 import type { Schemas } from "../../../../api/types";
 import { Icon } from "../../../../components/picture/icon";
 import { messages } from "../../../../i18n/messages";
@@ -16,6 +17,8 @@ interface Props {
 export function BallotFacts({ proposal, weight }: Props) {
   const { rules } = proposal;
   const { space } = useVoter();
+  const secret = useGet(rules?.secret ? "/api/v1/proposals/{id}/secret" : null, { path: { id: proposal.id } }).data;
+  const holders = secret?.trustees.length ? { needed: secret.threshold, all: secret.trustees.length } : null;
   const change = rules?.changeOfVote ?? "UNTIL_CLOSE";
   const when = rules?.visibility ?? "PUBLIC_LIVE";
   return (
@@ -26,10 +29,20 @@ export function BallotFacts({ proposal, weight }: Props) {
           <span>{text("fact.weight", { weight: formatWeight(weight, proposal) })}</span>
         </li>
       )}
-      <li>
-        <Icon name="people" />
-        <span>{space ? text(`fact.${when}.${space.visibility}`, { space: space.name }) : text(`fact.${when}`)}</span>
-      </li>
+      {rules?.secret ? (
+        <li>
+          <Icon name="lock" />
+          <span>
+            {text("fact.secret")} {holders ? text("fact.secret.trustees", holders) : text("fact.secret.server")}{" "}
+            {text("fact.secret.audit")}
+          </span>
+        </li>
+      ) : (
+        <li>
+          <Icon name="people" />
+          <span>{space ? text(`fact.${when}.${space.visibility}`, { space: space.name }) : text(`fact.${when}`)}</span>
+        </li>
+      )}
       <li>
         <Icon name={change === "NONE" ? "alert" : "clock"} />
         <span>{text(`fact.${change}`, { count: Number(rules?.finalMinutes ?? 0) })}</span>

@@ -1,13 +1,16 @@
 // The form that casts a ballot: simple ones at once, others after a review. The choice stays as a draft until the
-// server has stored it.
+// server has stored it; a secret choice stays only in memory.
+
 import { useEffect, useRef, useState } from "preact/hooks";
 import { api } from "../../../../api/client";
 import type { Schemas } from "../../../../api/types";
+import { canHash } from "../../../../audit/sha256";
 import { BallotFields } from "../../../../ballots/ballot-fields";
 import { choiceToSend, isSameChoice, needsReview, validateBallot } from "../../../../ballots/kinds";
 import { useDraft } from "../../../../components/form/drafts";
 import { TextArea } from "../../../../components/form/field";
 import type { Choice } from "../../../../count/model";
+import { isElection } from "../../../../count/model";
 import { type DisplayError, useDescribeError } from "../../../../i18n/errors";
 import { messages } from "../../../../i18n/messages";
 import { ballotSpecOf } from "../ballot-spec";
@@ -17,6 +20,7 @@ import { BallotReview, useBallotReview } from "./ballot-review";
 import { newPendingBallot } from "./send-ballot";
 import { UnconfirmedBallot } from "./unconfirmed-ballot";
 import { useCastBallot } from "./use-cast-ballot";
+import { useEncryption } from "./use-encryption";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 const ballotText = messages<typeof import("../../../../i18n/ballot.en.json")>("ballot");
@@ -37,8 +41,12 @@ interface Draft {
 
 export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
   const spec = ballotSpecOf(proposal);
-  const before: Draft = { choice: ballot?.choice ?? null, reason: ballot?.reason ?? "" };
-  const [draft, setDraft, removeDraft] = useDraft<Draft>(`ballot/${useBallotStorageKey(proposal.id)}`, before);
+  const isSecret = !!spec.rules.secret;
+  const before: Draft = { choice: isSecret ? null : (ballot?.choice ?? null), reason: ballot?.reason ?? "" };
+  const [kept, keep, removeDraft] = useDraft<Draft>(`ballot/${useBallotStorageKey(proposal.id)}`, before);
+  const inMemory = useState(before);
+  const [draft, setDraft] = isSecret ? inMemory : [kept, keep];
+  const encrypt = useEncryption(proposal);
   const [error, setError] = useState<string | null>(null);
   const [problem, setProblem] = useState<DisplayError | "offline" | null>(null);
   const [isLoading, setLoading] = useState(false);
@@ -61,28 +69,28 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
   const isLastStep = preview !== null || !needsReview(spec);
   const isSent = casting.name === "sending" || casting.name === "unsure";
   const choice = choiceToSend(spec, draft.choice);
-  const review = async () => {
+  const whileLoading = (work: Promise<unknown>) => {
     setLoading(true);
-    try {
-      const body = { choice, reason: draft.reason.trim() || null };
-      open((await api.post("/api/v1/proposals/{id}/ballot/preview", { path: { id: proposal.id }, body })).data);
-    } catch (failure) {
-      setProblem(failure as DisplayError);
-    } finally {
-      setLoading(false);
-    }
+    work.catch(setProblem).finally(() => setLoading(false));
+  };
+  const review = async () => {
+    const body = { choice, reason: draft.reason.trim() || null };
+    open((await api.post("/api/v1/proposals/{id}/ballot/preview", { path: { id: proposal.id }, body })).data);
   };
   const submit = (event: Event) => {
     event.preventDefault();
     const found = validateBallot(spec, draft.choice);
-    const isSame = ballot !== null && isSameChoice(draft.choice, before.choice) && draft.reason === before.reason;
+    const isSame =
+      ballot !== null && !isSecret && isSameChoice(draft.choice, before.choice) && draft.reason === before.reason;
     setError(found ? ballotText(found.key, { count: found.count }) : isSame ? text("same") : null);
     setProblem(null);
     if (found || isSame || isLoading || isSent) {
       return;
     }
     if (!isLastStep) {
-      void review();
+      whileLoading(review());
+    } else if (navigator.onLine && isSecret) {
+      whileLoading(encrypt(choice).then(cast));
     } else if (navigator.onLine) {
       cast(newPendingBallot(preview?.choice ?? choice, draft.reason));
     } else {
@@ -92,17 +100,32 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
   };
 
   const isForNone = isSameChoice(choice, []) && validateBallot(spec, choice) === null;
-  const action = !isLastStep ? "go-on" : isForNone ? "cast.none" : ballot === null ? "cast" : "cast.again";
+  const action = !isLastStep
+    ? "go-on"
+    : isForNone
+      ? isElection(spec.system, spec.rules)
+        ? "cast.blank"
+        : "cast.none"
+      : ballot === null
+        ? "cast"
+        : "cast.again";
   const failure = problem ?? (casting.name === "refused" ? casting.problem : null);
   const messageOf = (one: DisplayError | "offline") =>
-    one === "offline" ? text("offline") : one.code === "state-conflict" ? text("outcome.NOT_OPEN") : describeError(one);
+    one === "offline"
+      ? text(isSecret ? "secret.offline" : "offline")
+      : one.code === "state-conflict"
+        ? text("outcome.NOT_OPEN")
+        : describeError(one);
   const leave = preview ? close : onCancel;
+  if (isSecret && !canHash()) {
+    return <p class="error">{text("secret.needs-https")}</p>;
+  }
   return (
     <form ref={form} class="stack" onSubmit={submit} onKeyDown={ignoreEnter} noValidate>
       {preview ? (
         <BallotReview proposal={proposal} preview={preview} reason={draft.reason} />
       ) : (
-        <fieldset class="stack" disabled={isSent}>
+        <fieldset class="stack" disabled={isSent || (isSecret && isLoading)}>
           <BallotFields
             {...spec}
             value={draft.choice}
@@ -112,7 +135,7 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
             }}
             error={error}
           />
-          <ReasonDisclosure value={draft.reason} onChange={(reason) => setDraft({ ...draft, reason })} />
+          {!isSecret && <ReasonDisclosure value={draft.reason} onChange={(reason) => setDraft({ ...draft, reason })} />}
           {isLastStep && <BallotFacts proposal={proposal} />}
         </fieldset>
       )}

@@ -11,6 +11,8 @@ export interface PendingBallot {
   key: string;
   choice: Schemas["Choice"];
   reason: string | null;
+  /** The text of a secret ballot. Then `choice` has only its hash. */
+  encrypted?: string;
 }
 
 const draftKey = (name: string) => `sent-ballot/${name}`;
@@ -32,9 +34,10 @@ export async function sendBallot(
 ): Promise<Schemas["Receipt"]> {
   writeDraft(draftKey(name), sent);
   try {
-    const { choice, reason, key } = sent;
+    const { choice, reason, key, encrypted } = sent;
+    const body = encrypted === undefined ? { choice, reason } : { encrypted };
     const path = { id: proposalId };
-    const { data } = await api.put("/api/v1/proposals/{id}/ballot", { path, body: { choice, reason }, key });
+    const { data } = await api.put("/api/v1/proposals/{id}/ballot", { path, body, key });
     removeDraft(draftKey(name));
     return data;
   } catch (cause) {

@@ -1,0 +1,57 @@
+import { account } from "../../../../api/account/session";
+import { useGet } from "../../../../api/queries";
+import type { Schemas } from "../../../../api/types";
+import { lazy } from "../../../../components/loading/lazy";
+import { Skeleton } from "../../../../components/loading/skeleton";
+import { usePolling } from "../../../../components/loading/use-polling";
+import { SignInLink } from "../../../../components/page/sign-in-link";
+import { Icon } from "../../../../components/picture/icon";
+import { TrusteeList } from "../../../../connected/trustee-list";
+import { formatTime } from "../../../../i18n/dates";
+import { messages } from "../../../../i18n/messages";
+import { useStore } from "../../../../store";
+
+const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
+const OpenResult = lazy(() => import("./open-result"), [], <Skeleton rows={1} />);
+
+/** A secret vote between its close and its result: who has still to open it, and the button for those who do. */
+export default function SecretOpening({ proposal }: { proposal: Schemas["Proposal"] }) {
+  const me = useStore(account);
+  const { data, reload } = useGet("/api/v1/proposals/{id}/secret", { path: { id: proposal.id } });
+  usePolling(reload);
+  if (data?.step !== "AWAITING_TRUSTEES") {
+    return (
+      <p class="row" role="status">
+        <Icon name="clock" />
+        {text("adding")}
+      </p>
+    );
+  }
+  const { trustees, threshold, ballots, voters, openBy } = data;
+  const mine = trustees.find(({ userId }) => userId === me?.id);
+  return (
+    <div class="stack">
+      <h3>{text("awaiting")}</h3>
+      <p role="status">
+        {text("turnout", { ballots, voters })}{" "}
+        {text("awaiting.count", { opened: trustees.filter(({ hasOpened }) => hasOpened).length, needed: threshold })}
+      </p>
+      {mine && !mine.hasOpened && (
+        <OpenResult proposal={proposal} userId={mine.userId} ballots={ballots} onSent={reload} />
+      )}
+      <TrusteeList
+        of={trustees.map(({ userId, hasOpened }) => ({
+          userId,
+          isDone: hasOpened,
+          state: text(hasOpened ? "opened" : "missing"),
+        }))}
+      />
+      {me === null && (
+        <p class="row">
+          <SignInLink label={text("sign-in")} />
+        </p>
+      )}
+      <p class="quiet small">{text("deadline", { time: formatTime(new Date(openBy)) })}</p>
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+// Makes, checks and combines the trustees' parts of decrypting the totals.
+import { ensure, invert, minus, ofBase, type Point, read, times, write } from "./curve";
+import type { Election } from "./election";
+import { answer, type Ciphertext, commitment, hashScalar, type Proof, randomScalar, scalar } from "./proofs";
+import type { Group } from "./trustees";
+
+/** The encrypted totals of each question. */
+export type Totals = readonly (readonly Ciphertext[])[];
+
+const contextOf = (election: Election, key: Point) => `decrypt|${election.fingerprint}|${write(key)}|`;
+
+/** With a proof for each total that the key of the trustee was used. */
+export async function makeDecryption(election: Election, totals: Totals, secret: bigint): Promise<string> {
+  const context = contextOf(election, ofBase(secret));
+  const prove = async ({ alpha }: Ciphertext) => {
+    const nonce = randomScalar();
+    return answer(await hashScalar(`${context}${write(ofBase(nonce))},${write(times(alpha, nonce))}`), nonce, secret);
+  };
+  return JSON.stringify({
+    decryption_factors: totals.map((some) => some.map(({ alpha }) => write(times(alpha, secret)))),
+    decryption_proofs: await Promise.all(totals.map((some) => Promise.all(some.map(prove)))),
+  });
+}
+
+/** Returns its factors, one for each total. */
+export function checkDecryption(election: Election, totals: Totals, key: Point, text: string): Promise<Point[]> {
+  const { decryption_factors, decryption_proofs } = JSON.parse(text);
+  const check = async ({ alpha }: Ciphertext, factor: Point, proof: Proof) => {
+    const commitments = [commitment(proof, key), commitment(proof, factor, alpha)].map(write);
+    ensure(
+      (await hashScalar(contextOf(election, key) + commitments)) === scalar(proof.challenge),
+      "a false decryption",
+    );
+    return factor;
+  };
+  return Promise.all(
+    totals.flatMap((some, i) =>
+      some.map(async (one, j) => check(one, read(decryption_factors[i][j]), decryption_proofs[i][j])),
+    ),
+  );
+}
+
+/** Each total times the base point. `parts` has the factors by the numbers of the trustees, from 1 over all groups. */
+export function decrypt(
+  groups: readonly Group[],
+  totals: Totals,
+  parts: ReadonlyMap<number, readonly Point[]>,
+): Point[] {
+  let rests = totals.flat().map(({ beta }) => beta);
+  let before = 0;
+  for (const { keys, threshold } of groups) {
+    const seats = keys.flatMap((_, i) => (parts.has(before + i + 1) ? [i + 1] : [])).slice(0, threshold);
+    ensure(seats.length === threshold, "too few trustees have decrypted");
+    for (const seat of seats) {
+      const lagrange = seats.reduce(
+        (all, other) => (other === seat ? all : all * BigInt(other) * invert(BigInt(other - seat))),
+        1n,
+      );
+      const factors = parts.get(before + seat) ?? [];
+      rests = rests.map((rest, i) => minus(rest, times(factors[i] as Point, lagrange)));
+    }
+    before += keys.length;
+  }
+  return rests;
+}

@@ -1,0 +1,91 @@
+// Turns a vote into its election, a choice into ticks, and decrypted totals into sums: docs/formats/secret-ballots.md.
+import { canonicalJson } from "../audit/canonical-json";
+import { sha256Hex } from "../audit/sha256";
+import { type Choice, optionNumbers, optionsOf, pointsOf, type Rules } from "../count/model";
+import { ensure, type Point, read, write, ZERO } from "./curve";
+import { base58, fingerprint } from "./proofs";
+
+export interface SecretVote {
+  id: string;
+  rules: Rules;
+  choices: readonly string[];
+}
+
+export interface Question {
+  answers: string[];
+  blank?: true;
+  min: number;
+  max: number;
+  question: string;
+}
+
+export interface Election {
+  text: string;
+  uuid: string;
+  fingerprint: string;
+  key: Point;
+  questions: readonly Question[];
+  electorateRoot: string;
+}
+
+/** The number of its ciphertexts. The one that says "blank" comes first. */
+export const sizeOf = ({ answers, blank }: Question): number => answers.length + (blank ? 1 : 0);
+
+function questionsOf({ rules: { system, method = {} }, choices }: SecretVote): Question[] {
+  const options = optionNumbers(choices.length);
+  if (system === "score") {
+    const answers = ["0", ...optionNumbers(Number(method.most)).map(String)];
+    return options.map((option) => ({ answers, min: 1, max: 1, question: `points for option ${option}` }));
+  }
+  const most = system === "approval" || system === "budget" ? Number(method.mostApprovals ?? 0) || options.length : 1;
+  const max = Math.min(most, options.length);
+  return [{ answers: options.map(String), ...(method.none && { blank: true }), min: 1, max, question: "options" }];
+}
+
+/** Takes only the key and the electorate from `text`. All else must be what the rules give. */
+export async function readElection(text: string, vote: SecretVote): Promise<Election> {
+  const { description, public_key } = JSON.parse(text);
+  const electorateRoot = String(description).slice(-64);
+  const uuid = base58(BigInt(`0x${vote.id.replaceAll("-", "")}`));
+  const questions = questionsOf(vote);
+  const expected = {
+    version: 1,
+    description: `rules ${await sha256Hex(canonicalJson(vote.rules))}, electorate ${electorateRoot}`,
+    name: vote.id,
+    group: "Ed25519",
+    public_key,
+    questions,
+    uuid,
+  };
+  ensure(JSON.stringify(expected) === text && public_key !== write(ZERO), "the election is not the one of this vote");
+  return { text, uuid, fingerprint: await fingerprint(text), key: read(public_key), questions, electorateRoot };
+}
+
+/** A 0 or 1 for each ciphertext of each question. The choice must be valid. */
+export function ticksOf({ questions }: Election, { system }: Rules, choice: Choice): number[][] {
+  return questions.map((question, i) => {
+    const ticked =
+      system === "score" ? [Number(new Map(pointsOf(choice)).get(i + 1) ?? 0)] : placesOf(question, optionsOf(choice));
+    return Array.from({ length: sizeOf(question) }, (_, place) => (ticked.includes(place) ? 1 : 0));
+  });
+}
+
+function placesOf({ blank }: Question, options: number[]): number[] {
+  return blank ? (options.length === 0 ? [0] : options) : options.map((option) => option - 1);
+}
+
+/** The score of each option, and the weight of the blank ballots. */
+export function sumsOf(
+  { questions }: Election,
+  { system }: Rules,
+  totals: readonly bigint[][],
+): { options: bigint[]; blank: bigint } {
+  if (system === "score") {
+    return {
+      options: totals.map((one) => one.reduce((all, weight, points) => all + weight * BigInt(points), 0n)),
+      blank: 0n,
+    };
+  }
+  const [first = []] = totals;
+  return questions[0]?.blank ? { options: first.slice(1), blank: first[0] ?? 0n } : { options: first, blank: 0n };
+}

@@ -1,0 +1,131 @@
+// ElGamal ciphertexts, Schnorr signatures, and proofs that one of several claims is true: Belenios 3.3.0, section 4.
+import { digest, sha256Hex, toHex } from "../audit/sha256";
+import { ensure, mod, ORDER, ofBase, type Point, plus, read, sumOf, times, write } from "./curve";
+
+export interface Proof {
+  challenge: string;
+  response: string;
+}
+
+export interface Ciphertext {
+  alpha: Point;
+  beta: Point;
+}
+
+export interface WrittenCiphertext {
+  alpha: string;
+  beta: string;
+}
+
+/** From twice as many bits as it has, so that it has no bias. */
+export const randomScalar = (): bigint => mod(BigInt(`0x${toHex(crypto.getRandomValues(new Uint8Array(64)))}`));
+
+export const hashScalar = async (text: string): Promise<bigint> => mod(BigInt(`0x${await sha256Hex(text)}`));
+
+/** The SHA-256 in Base64 without padding. */
+export async function fingerprint(text: string): Promise<string> {
+  return btoa(String.fromCharCode(...(await digest(new TextEncoder().encode(text))))).replace("=", "");
+}
+
+export function scalar(text: unknown): bigint {
+  ensure(typeof text === "string" && /^(0|[1-9]\d{0,75})$/.test(text) && BigInt(text) < ORDER, "no exponent");
+  return BigInt(text);
+}
+
+/** The last 22 digits of a number in Base58. */
+export function base58(number: bigint): string {
+  const digits = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+  return Array.from({ length: 22 }, (_, i) => digits[Number((number / 58n ** BigInt(21 - i)) % 58n)]).join("");
+}
+
+export function answer(challenge: bigint, nonce: bigint, secret: bigint): Proof {
+  return { challenge: String(challenge), response: String(mod(nonce - secret * challenge)) };
+}
+
+/** The point that the maker of a step committed to, if `key` is its secret times `base`. */
+export function commitment({ challenge, response }: Proof, key: Point, base?: Point): Point {
+  return plus(base ? times(base, scalar(response)) : ofBase(scalar(response)), times(key, scalar(challenge)));
+}
+
+export async function sign(secret: bigint, context: string): Promise<Proof> {
+  const nonce = randomScalar();
+  return answer(await hashScalar(context + write(ofBase(nonce))), nonce, secret);
+}
+
+export async function checkSigned(proof: Proof, key: Point, context: string): Promise<void> {
+  ensure((await hashScalar(context + write(commitment(proof, key)))) === scalar(proof.challenge), "a false signature");
+}
+
+export const readCiphertext = ({ alpha, beta }: WrittenCiphertext): Ciphertext => ({
+  alpha: read(alpha),
+  beta: read(beta),
+});
+
+export const writeCiphertext = ({ alpha, beta }: Ciphertext): WrittenCiphertext => ({
+  alpha: write(alpha),
+  beta: write(beta),
+});
+
+export function addUp(all: readonly Ciphertext[]): Ciphertext {
+  return { alpha: sumOf(all.map(({ alpha }) => alpha)), beta: sumOf(all.map(({ beta }) => beta)) };
+}
+
+/** Says of the ciphertexts from `from` to before `to` that their sum is `value`. */
+export type Claim = readonly [from: number, to: number, value: number];
+
+/** Says that one of its claims is true. `context` is hashed before the commitments. */
+export interface Disjunction {
+  context: string;
+  claims: readonly Claim[];
+}
+
+/** What the maker of a ciphertext knows. */
+export interface Opening {
+  random: bigint;
+  value: bigint;
+}
+
+const total = (numbers: readonly bigint[]) => numbers.reduce((all, one) => all + one, 0n);
+
+/** The challenge has no part in the commitment of a true claim, so it can be chosen last. */
+export async function prove(
+  { context, claims }: Disjunction,
+  openings: readonly Opening[],
+  key: Point,
+): Promise<Proof[]> {
+  const steps = claims.map(([from, to, value]) => ({
+    secret: total(openings.slice(from, to).map(({ random }) => random)),
+    error: total(openings.slice(from, to).map((one) => one.value)) - BigInt(value),
+    nonce: randomScalar(),
+    challenge: randomScalar(),
+  }));
+  const commitments = steps.flatMap(({ nonce, error, challenge }) => [
+    ofBase(nonce),
+    plus(times(key, nonce), ofBase(error * challenge)),
+  ]);
+  const missing = (await hashScalar(context + commitments.map(write))) - total(steps.map((step) => step.challenge));
+  const truth = steps.find(({ error }) => error === 0n);
+  return steps.map((step) => answer(mod(step.challenge + (step === truth ? missing : 0n)), step.nonce, step.secret));
+}
+
+export async function checkProved(
+  { context, claims }: Disjunction,
+  proofs: readonly Proof[],
+  all: readonly Ciphertext[],
+  key: Point,
+): Promise<void> {
+  ensure(proofs.length === claims.length, "a proof has the wrong length");
+  const sums = new Map<string, Ciphertext>();
+  const commitments = claims.flatMap(([from, to, value], i) => {
+    const proof = proofs[i] as Proof;
+    const sum = sums.get(`${from} ${to}`) ?? addUp(all.slice(from, to));
+    sums.set(`${from} ${to}`, sum);
+    const second = commitment(proof, sum.beta, key);
+    return [
+      commitment(proof, sum.alpha),
+      value === 0 ? second : plus(second, ofBase(-BigInt(value) * scalar(proof.challenge))),
+    ];
+  });
+  const challenges = mod(total(proofs.map(({ challenge }) => scalar(challenge))));
+  ensure((await hashScalar(context + commitments.map(write))) === challenges, "a false proof");
+}

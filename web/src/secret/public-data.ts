@@ -1,0 +1,92 @@
+// Checks the public data of an election, election.bel: every key, ballot, sum and decryption.
+import { sha256Hex } from "../audit/sha256";
+import { checkBallot } from "./ballot";
+import { ensure, ofBase, type Point, sumOf, times, write, ZERO } from "./curve";
+import { checkDecryption, decrypt, type Totals } from "./decryption";
+import { type Election, readElection, type SecretVote, sizeOf } from "./election";
+import { type ChainEvent, readEvents } from "./events";
+import { addUp, type Ciphertext, writeCiphertext } from "./proofs";
+import { checkTrustees, type Group } from "./trustees";
+
+export interface PublicData {
+  election: Election;
+  groups: readonly Group[];
+  trusteesHash: string;
+  /** By the hash of each ballot. */
+  counted: Map<string, { credential: string; weight: bigint }>;
+  tally: Totals;
+  /** The hash of the event with the encrypted totals, which covers all before it. */
+  tallyHash: string;
+  /** Null before the result. */
+  totals: bigint[][] | null;
+}
+
+/** Throws at the first thing that is wrong. Our servers write only the last ballot of each voter. */
+export async function checkPublicData(
+  file: Uint8Array,
+  vote: SecretVote,
+  onProgress: (part: number) => void,
+): Promise<PublicData> {
+  const events = await readEvents(file);
+  const setup = events.take("Setup");
+  const election = await readElection(setup.named("election"), vote);
+  const groups = await checkTrustees(setup.named("trustees"));
+  ensure(write(sumOf(groups.map(({ key }) => key))) === write(election.key), "the key is not that of the trustees");
+  const { counted, tally } = await addBallots(election, setup, events.takeAll("Ballot"), onProgress);
+  events.take("EndBallots");
+  const added = events.take("EncryptedTally");
+  ensure(
+    added.named("encrypted_tally") === JSON.stringify(tally.map((some) => some.map(writeCiphertext))),
+    "a wrong sum",
+  );
+  const keys = groups.flatMap((group) => group.keys);
+  const parts = new Map<number, Point[]>();
+  for (const part of events.takeAll("PartialDecryption")) {
+    const { owner } = JSON.parse(part.payload);
+    parts.set(owner, await checkDecryption(election, tally, keys[owner - 1] as Point, part.named("payload")));
+  }
+  const totals = events.isOver() ? null : checkTotals(events.take("Result"), tally, decrypt(groups, tally, parts));
+  ensure(events.isOver(), "an event follows the result");
+  return {
+    election,
+    groups,
+    trusteesHash: await sha256Hex(setup.named("trustees")),
+    counted,
+    tally,
+    tallyHash: added.hash,
+    totals,
+  };
+}
+
+async function addBallots(
+  election: Election,
+  setup: ChainEvent,
+  ballots: readonly ChainEvent[],
+  onProgress: (part: number) => void,
+) {
+  const unused = new Map<string, string>(JSON.parse(setup.named("credentials")).map((line: string) => line.split(",")));
+  const counted: PublicData["counted"] = new Map();
+  let tally: Totals = election.questions.map((question) =>
+    new Array<Ciphertext>(sizeOf(question)).fill({ alpha: ZERO, beta: ZERO }),
+  );
+  for (const { payload } of ballots) {
+    onProgress(counted.size / ballots.length);
+    const { credential, choices } = await checkBallot(election, payload);
+    const weight = BigInt(unused.get(credential) ?? 0);
+    ensure(unused.delete(credential), "a credential is not listed, or has two ballots");
+    counted.set(await sha256Hex(payload), { credential, weight });
+    const weighed = ({ alpha, beta }: Ciphertext) =>
+      weight === 1n ? { alpha, beta } : { alpha: times(alpha, weight), beta: times(beta, weight) };
+    tally = tally.map((some, i) => some.map((total, j) => addUp([total, weighed(choices[i]?.[j] as Ciphertext)])));
+  }
+  return { counted, tally };
+}
+
+function checkTotals({ payload }: ChainEvent, tally: Totals, decrypted: readonly Point[]): bigint[][] {
+  const { result } = JSON.parse(payload);
+  const totals = tally.map((some, i) => some.map((_, j) => BigInt(result[i][j])));
+  const isDecrypted = (total: bigint, i: number) =>
+    total >= 0n && total < 2n ** 53n && write(ofBase(total)) === write(decrypted[i] as Point);
+  ensure(totals.flat().every(isDecrypted), "a total is not the one that was decrypted");
+  return totals;
+}

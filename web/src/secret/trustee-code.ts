@@ -1,0 +1,152 @@
+// A trustee's code of 22 characters, and the trustee's part in each round of the ceremony.
+import { digest, fromHex, sha256Hex, toHex } from "../audit/sha256";
+import { ensure, minus, mod, ofBase, type Point, plus, read, times, write } from "./curve";
+import { base58, hashScalar, type Proof, randomScalar, scalar, sign } from "./proofs";
+import {
+  agreementOf,
+  type Ceremony,
+  checkCertificates,
+  checkCoefficients,
+  from,
+  keyContext,
+  type Signed,
+  seatOf,
+  signedContext,
+  valueAt,
+} from "./trustees";
+
+/** The group as the API shows it, and the trustee's seat in it, from 1. */
+export interface Place {
+  index: number;
+  size: number;
+  threshold: number;
+  certificates: readonly string[];
+  polynomials: readonly string[];
+}
+
+interface Polynomial {
+  polynomial: string;
+  secrets: string[];
+  coefexps: Signed;
+  signature: Proof;
+}
+
+export const newCode = (): string => base58(randomScalar());
+
+/** What trustees compare by phone. It covers who they are to each other. */
+export async function groupFingerprint(certificates: readonly string[]): Promise<string> {
+  const hash = await sha256Hex(certificates.map((one) => JSON.parse(one).message).join("\n"));
+  return hash.slice(0, 32).replace(/.{4}(?=.)/g, "$& ");
+}
+
+export class TrusteeKeys {
+  private constructor(
+    private readonly signing: bigint,
+    private readonly receiving: bigint,
+  ) {}
+
+  static async of(code: string): Promise<TrusteeKeys> {
+    return new TrusteeKeys(await hashScalar(`sk|${code}`), await hashScalar(`dk|${code}`));
+  }
+
+  /** Whether the trustee's certificate is of this code. */
+  isOf({ certificates, index }: Place): boolean {
+    return JSON.parse(JSON.parse(certificates[index - 1] ?? "").message).verification === write(ofBase(this.signing));
+  }
+
+  async certificate({ size, threshold, index }: Place): Promise<string> {
+    const keys = { verification: write(ofBase(this.signing)), encryption: write(ofBase(this.receiving)) };
+    return JSON.stringify(await this.sign(JSON.stringify({ context: seatOf(size, threshold, index), ...keys })));
+  }
+
+  /** A secret polynomial, and its value for each trustee, which only that one can read. */
+  async polynomial(place: Place): Promise<string> {
+    const ceremony = await this.ceremonyOf(place);
+    const coefficients = Array.from({ length: place.threshold }, randomScalar);
+    const coefexps = coefficients.map((one) => write(ofBase(one)));
+    const at = (index: number) => String(mod(coefficients.reduceRight((value, one) => value * BigInt(index) + one)));
+    const sent: Polynomial = {
+      polynomial: await this.send(ofBase(this.receiving), { polynomial: coefficients.map(String) }),
+      secrets: await Promise.all(
+        ceremony.keys.map(({ encryption }, i) => this.send(encryption, { secret: at(i + 1) })),
+      ),
+      coefexps: await this.sign(JSON.stringify({ coefexps })),
+      signature: (await this.sign(agreementOf(ceremony, coefexps))).signature,
+    };
+    return JSON.stringify(sent);
+  }
+
+  /** The share is the sum of the values received. The server keeps it, encrypted. */
+  async share(place: Place): Promise<string> {
+    const ceremony = await this.ceremonyOf(place);
+    let share = 0n;
+    for (const [i, { verification }] of ceremony.keys.entries()) {
+      const { secrets, coefexps, signature }: Polynomial = JSON.parse(place.polynomials[i] ?? "");
+      const coefficients = await checkCoefficients(ceremony, verification, coefexps, signature);
+      const value = await this.receive(verification, secrets[place.index - 1] ?? "", "secret");
+      ensure(write(ofBase(value)) === write(valueAt(place.index, coefficients)), "a trustee has sent a wrong secret");
+      share = mod(share + value);
+    }
+    const key = write(ofBase(share));
+    return JSON.stringify({
+      private_key: await this.send(ofBase(this.receiving), { decryption_key: String(share) }),
+      public_key: {
+        pok: await sign(share, keyContext(key)),
+        public_key: key,
+        signature: (await this.sign(key)).signature,
+      },
+    });
+  }
+
+  /** The secret of the share. Rejects if it is of another code. */
+  open(share: string): Promise<bigint> {
+    return this.receive(ofBase(this.signing), share, "decryption_key");
+  }
+
+  private ceremonyOf(place: Place): Promise<Ceremony> {
+    ensure(this.isOf(place), "the certificate is of another code");
+    return checkCertificates(
+      place.threshold,
+      place.certificates.map((one) => JSON.parse(one)),
+    );
+  }
+
+  private async sign(message: string): Promise<Signed> {
+    return { message, signature: await sign(this.signing, signedContext(message)) };
+  }
+
+  private async send(recipient: Point, message: object): Promise<string> {
+    const signed = await this.sign(JSON.stringify({ recipient: write(recipient), message: JSON.stringify(message) }));
+    const [random, key] = [randomScalar(), ofBase(randomScalar())];
+    const alpha = write(ofBase(random));
+    const data = await aes("encrypt", key, alpha, bytesOf(JSON.stringify(signed)));
+    return JSON.stringify({
+      algorithm: "AES-GCM",
+      alpha,
+      beta: write(plus(times(recipient, random), key)),
+      data: toHex(data),
+    });
+  }
+
+  private async receive(sender: Point, encrypted: string, field: string): Promise<bigint> {
+    const { alpha, beta, data } = JSON.parse(encrypted);
+    const plain = await aes("decrypt", minus(read(beta), times(read(alpha), this.receiving)), alpha, fromHex(data));
+    const { recipient, message } = JSON.parse(await from(sender, JSON.parse(new TextDecoder().decode(plain))));
+    ensure(recipient === write(ofBase(this.receiving)), "a message is for another trustee");
+    return scalar(JSON.parse(message)[field]);
+  }
+}
+
+const bytesOf = (text: string) => new TextEncoder().encode(text);
+
+async function aes(
+  use: "encrypt" | "decrypt",
+  point: Point,
+  alpha: string,
+  input: Uint8Array<ArrayBuffer>,
+): Promise<Uint8Array> {
+  // compat api.Crypto.subtle: the pages of trustees ask canHash() first.
+  const { subtle } = crypto;
+  const key = await subtle.importKey("raw", await digest(bytesOf(`key|${write(point)}`)), "AES-GCM", false, [use]);
+  return new Uint8Array(await subtle[use]({ name: "AES-GCM", iv: await digest(bytesOf(`iv|${alpha}`)) }, key, input));
+}

@@ -1,0 +1,127 @@
+// Checks the public keys of trustees: Belenios 3.3.0, sections 4.5 to 4.7.
+import { ensure, type Point, plus, read, sumOf, times, write } from "./curve";
+import { checkSigned, type Proof } from "./proofs";
+
+export interface Signed {
+  message: string;
+  signature: Proof;
+}
+
+export interface ProvenKey {
+  pok: Proof;
+  public_key: string;
+  signature?: Proof;
+}
+
+/** A group whose certificates are checked. */
+export interface Ceremony {
+  threshold: number;
+  certs: readonly Signed[];
+  keys: readonly { verification: Point; encryption: Point }[];
+}
+
+/** Trustees of whom `threshold` must decrypt. `key` is their part of the election's key. */
+export interface Group {
+  threshold: number;
+  keys: readonly Point[];
+  key: Point;
+}
+
+export const signedContext = (message: string): string => `sigmsg|${message}|`;
+
+export const keyContext = (key: string): string => `pok|Ed25519|${key}|`;
+
+export const seatOf = (size: number, threshold: number, index: number) => ({
+  group: "Ed25519",
+  size,
+  threshold,
+  index,
+});
+
+/** By signing it, a trustee says who else is in the group. */
+export const agreementOf = ({ certs }: Ceremony, coefexps: readonly string[]): string =>
+  `certs_sig|${JSON.stringify({ certs, coefexps })}`;
+
+/** The message, if `key` has signed it. */
+export async function from(key: Point, { message, signature }: Signed): Promise<string> {
+  await checkSigned(signature, key, signedContext(message));
+  return message;
+}
+
+export async function checkCertificates(threshold: number, sent: readonly Signed[]): Promise<Ceremony> {
+  ensure(threshold >= 1 && threshold <= sent.length, "a group needs more trustees than it has");
+  const keys = sent.map(async (cert, i) => {
+    const { context, verification, encryption } = JSON.parse(cert.message);
+    await from(read(verification), cert);
+    ensure(
+      JSON.stringify(context) === JSON.stringify(seatOf(sent.length, threshold, i + 1)),
+      "a certificate of another seat",
+    );
+    return { verification: read(verification), encryption: read(encryption) };
+  });
+  const certs = sent.map(({ message, signature: { challenge, response } }) => ({
+    message,
+    signature: { challenge, response },
+  }));
+  return { threshold, certs, keys: await Promise.all(keys) };
+}
+
+/** The coefficients of a trustee's polynomial, each times the base point. */
+export async function checkCoefficients(
+  ceremony: Ceremony,
+  signer: Point,
+  signed: Signed,
+  signature: Proof,
+): Promise<Point[]> {
+  const coefexps: string[] = JSON.parse(await from(signer, signed)).coefexps;
+  ensure(coefexps.length === ceremony.threshold, "a polynomial has the wrong degree");
+  await from(signer, { message: agreementOf(ceremony, coefexps), signature });
+  return coefexps.map(read);
+}
+
+export function valueAt(index: number, coefficients: readonly Point[]): Point {
+  return coefficients.reduceRight((value, coefficient) => plus(times(value, BigInt(index)), coefficient));
+}
+
+export async function checkTrustees(text: string): Promise<Group[]> {
+  const groups: Group[] = [];
+  for (const [kind, value] of JSON.parse(text)) {
+    ensure(kind === "Single" || kind === "Pedersen", "a trustee of an unknown kind");
+    const key = kind === "Single" ? await checkKey(value) : null;
+    groups.push(key ? { threshold: 1, keys: [key], key } : await checkGroup(value));
+  }
+  return groups;
+}
+
+async function checkKey({ pok, public_key }: ProvenKey): Promise<Point> {
+  const key = read(public_key);
+  await checkSigned(pok, key, keyContext(public_key));
+  return key;
+}
+
+interface Parameters {
+  threshold: number;
+  certs: Signed[];
+  coefexps: Signed[];
+  signatures: Proof[];
+  verification_keys: Required<ProvenKey>[];
+}
+
+async function checkGroup({ threshold, certs, coefexps, signatures, verification_keys }: Parameters): Promise<Group> {
+  const ceremony = await checkCertificates(threshold, certs);
+  const polynomials = await Promise.all(
+    ceremony.keys.map(({ verification }, i) =>
+      checkCoefficients(ceremony, verification, coefexps[i] as Signed, signatures[i] as Proof),
+    ),
+  );
+  const keys = ceremony.keys.map(async ({ verification }, i) => {
+    const proven = verification_keys[i] as Required<ProvenKey>;
+    await from(verification, { message: proven.public_key, signature: proven.signature });
+    ensure(
+      write(sumOf(polynomials.map((one) => valueAt(i + 1, one)))) === proven.public_key,
+      "a share does not fit its group",
+    );
+    return checkKey(proven);
+  });
+  return { threshold, keys: await Promise.all(keys), key: sumOf(polynomials.map((one) => valueAt(0, one))) };
+}

@@ -1,0 +1,78 @@
+// Encrypts ballots and holds a ceremony, for an election that voting-service has made.
+import { readFileSync } from "node:fs";
+import { beforeAll, expect, it } from "vitest";
+import { Archive } from "../../../src/audit/verify/archive";
+import { checkBallot, encrypt, prepareEncryption } from "../../../src/secret/ballot";
+import { ofBase, write } from "../../../src/secret/curve";
+import { readElection, sumsOf, ticksOf } from "../../../src/secret/election";
+import { newCode, TrusteeKeys } from "../../../src/secret/trustee-code";
+
+const CREDENTIAL = "ABCDE-abcdef-12345-XYZxyz";
+let vote = null;
+let election = null;
+
+beforeAll(async () => {
+  const zip = readFileSync(new URL("../../../../contracts/archives/secret-untouched.zip", import.meta.url));
+  const archive = await Archive.open(new Blob([zip]));
+  const [text] = /\{"version":1,"description"[^\0]*/.exec(await archive.text("election.bel"));
+  vote = { ...JSON.parse(await archive.text("vote.json")), id: JSON.parse(text).name };
+  election = await readElection(text, vote);
+});
+
+it.each([
+  [
+    [1, 3],
+    [0, 1, 0, 1],
+  ],
+  [[], [1, 0, 0, 0]],
+])("encrypts %j with proofs that hold, and never twice alike", async (choice, ticks) => {
+  const encryptChoice = await prepareEncryption(vote, { election: election.text, credential: CREDENTIAL });
+  const { encrypted } = await encryptChoice(choice);
+
+  expect(ticksOf(election, vote.rules, choice)).toEqual([ticks]);
+  expect((await checkBallot(election, encrypted)).choices[0]).toHaveLength(4);
+  expect((await encryptChoice(choice)).encrypted).not.toBe(encrypted);
+});
+
+it.each([[[0, 2, 0, 0]], [[0, 1, 1, 1]], [[1, 1, 0, 0]], [[0, 0, 0, 0]]])("refuses the ticks %j", async (ticks) => {
+  await expect(checkBallot(election, await encrypt(election, CREDENTIAL, [ticks]))).rejects.toThrow("a false proof");
+});
+
+it("encrypts nothing for the election of other rules", async () => {
+  const other = { ...vote, rules: { ...vote.rules, ties: "SEEDED_DRAW" } };
+
+  await expect(prepareEncryption(other, { election: election.text, credential: CREDENTIAL })).rejects.toThrow(
+    "not the one of this vote",
+  );
+});
+
+it("ticks the points of each option, and adds them up", () => {
+  const scored = { questions: [1, 2].map(() => ({ answers: ["0", "1", "2"] })) };
+
+  expect(ticksOf(scored, { system: "score" }, { 2: 2 })).toEqual([
+    [1, 0, 0],
+    [0, 0, 1],
+  ]);
+  expect(
+    sumsOf(scored, { system: "score" }, [
+      [5n, 1n, 3n],
+      [9n, 0n, 0n],
+    ]).options,
+  ).toEqual([7n, 0n]);
+});
+
+it("gives each trustee a share that only their code opens, and notices a swapped secret", async () => {
+  const all = await Promise.all([1, 2, 3].map(() => TrusteeKeys.of(newCode())));
+  const group = { size: 3, threshold: 2, certificates: [], polynomials: [] };
+  const round = (step) => Promise.all(all.map((keys, i) => keys[step]({ ...group, index: i + 1 })));
+  group.certificates = await round("certificate");
+  group.polynomials = await round("polynomial");
+  const [first] = (await round("share")).map((share) => JSON.parse(share));
+
+  expect(write(ofBase(await all[0].open(first.private_key)))).toBe(first.public_key.public_key);
+  await expect(all[1].open(first.private_key)).rejects.toThrow();
+
+  const again = JSON.parse(await all[1].polynomial({ ...group, index: 2 }));
+  group.polynomials[1] = JSON.stringify({ ...JSON.parse(group.polynomials[1]), secrets: again.secrets });
+  await expect(round("share")).rejects.toThrow("a wrong secret");
+});
