@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -70,6 +69,8 @@ class BackupDrillIT {
         JsonNode receipt = receipt(ended, community.owner());
         List<JsonNode> receipts = receipts(running, voters.subList(0, 2));
         byte[] image = picture.bytes();
+        Vote secret = community.openVote(Community.SHORT.multipliedBy(2), Community.SECRET);
+        secret.castInSecret(community.owner(), "2");
         Path earlier = Files.writeString(folder.resolve("checkpoint"), checkpoint());
 
         CompletableFuture<Integer> backup =
@@ -103,6 +104,9 @@ class BackupDrillIT {
                 .containsExactly(Integer.toString(ENOUGH), "0", "0");
         assertThat(Verifier.verify(running, "--checkpoint", earlier.toString()))
                 .contains("The log was restored from a backup", "VERIFIED");
+        assertThat(Vote.scores(secret.awaitState("COMPLETED").tally()))
+                .containsExactly("0", "1", "0");
+        assertThat(Verifier.verify(secret)).contains("VERIFIED");
     }
 
     /** A vote that all three services know to have ended, on a proposal with a picture. */
@@ -157,21 +161,12 @@ class BackupDrillIT {
             sql.execute("DELETE FROM voting.ballot");
             sql.execute("DROP TABLE voting.result");
         }
-        Files.move(files(), folder.resolve("lost"));
+        Files.move(suite.files(), folder.resolve("lost"));
     }
 
     private int program(String... arguments) {
-        return new BackupProgram(DaoRoot.path(), suite.backing(), files())
+        return new BackupProgram(DaoRoot.path(), suite.backing(), suite.files())
                 .run(Redirect.appendTo(logFile()), arguments);
-    }
-
-    private Path files() {
-        return fleet.instances().stream()
-                .map(instance -> instance.variables().get("DAO_MEDIA_FOLDER"))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .map(Path::of)
-                .orElseThrow();
     }
 
     private String file() {

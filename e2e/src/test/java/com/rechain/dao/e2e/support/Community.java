@@ -37,6 +37,9 @@ public record Community(UUID spaceId, SignedIn owner, List<SignedIn> members) {
                     "ending",
                     Map.of("early", true));
 
+    /** The rules of a secret vote. */
+    public static final Map<String, Object> SECRET = Map.of("secret", "belenios-3.3.0");
+
     /** Registers an owner and {@code size} members, who all join. */
     public static Community of(int size) {
         ApiClient anyone = Platform.anyone();

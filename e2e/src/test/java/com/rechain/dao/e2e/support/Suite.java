@@ -9,6 +9,7 @@ import com.rechain.dao.test.backing.SharedBacking;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The platform of this test run: a process for every service, and two for voting-service. Starts at
@@ -54,6 +55,16 @@ public final class Suite {
 
     public Fleet fleet() {
         return platform.fleet();
+    }
+
+    /** The folder of uploaded files. */
+    public Path files() {
+        return fleet().instances().stream()
+                .map(instance -> instance.variables().get("DAO_MEDIA_FOLDER"))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(Path::of)
+                .orElseThrow();
     }
 
     /** The address of the page with all mails that the platform has sent. */

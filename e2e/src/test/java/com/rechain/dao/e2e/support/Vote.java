@@ -1,9 +1,15 @@
 package com.rechain.dao.e2e.support;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.tally.verify.SecretMain;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +36,16 @@ public record Vote(Community community, UUID proposalId) {
         return voter.api()
                 .with("Idempotency-Key", idempotencyKey)
                 .put(path() + "/ballot", Map.of("choice", choice));
+    }
+
+    /** Encrypts a choice and casts it, as {@code ./dao secret vote} does. */
+    public void castInSecret(SignedIn voter, String choice) throws InterruptedException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, UTF_8);
+        String[] words = {"vote", Platform.url().resolve("/p/" + proposalId).toString(), choice};
+        assertThat(SecretMain.run(words, voter.accessToken(), out, out))
+                .as(() -> output.toString(UTF_8))
+                .isZero();
     }
 
     /** Waits until the proposal is in {@code state}. */
