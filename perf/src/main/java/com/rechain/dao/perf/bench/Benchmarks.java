@@ -15,6 +15,7 @@ import com.rechain.dao.perf.bench.suite.resource.DbConnectionsBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.FloodBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.MemoryBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.MixedBenchmark;
+import com.rechain.dao.perf.bench.suite.secret.SecretBenchmark;
 import com.rechain.dao.perf.bench.suite.session.LoginBenchmark;
 import com.rechain.dao.perf.bench.suite.session.RefreshBenchmark;
 import com.rechain.dao.perf.bench.suite.upload.UploadsBenchmark;
@@ -45,6 +46,7 @@ final class Benchmarks {
                     new MicrocacheBenchmark(),
                     new VotesBenchmark(),
                     new LogBenchmark(),
+                    new SecretBenchmark(),
                     new ShardsBenchmark(),
                     new TallyReadBenchmark(),
                     new ExportBenchmark(),

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 /**
  * Connects to a platform's databases like its services do: each schema with the account of the
@@ -43,6 +44,16 @@ public record PlatformDatabases(BackingServices backing, URI gateway) {
 
     public ApiClient anonymous() {
         return ApiClient.of(gateway);
+    }
+
+    /** Runs statements on the primary. */
+    public void change(Schema schema, String... statements) throws SQLException {
+        try (Connection connection = primary(schema);
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.executeUpdate(sql);
+            }
+        }
     }
 
     private Connection connect(Database database, Schema schema, SchemaRole role)

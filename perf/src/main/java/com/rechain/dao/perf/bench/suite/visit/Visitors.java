@@ -2,6 +2,7 @@ package com.rechain.dao.perf.bench.suite.visit;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.perf.bench.trial.SeededSessions;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.seed.Seeding;
@@ -11,9 +12,7 @@ import com.rechain.dao.perf.seed.layout.SeededProposal;
 import com.rechain.dao.perf.seed.layout.SeededProposal.Stage;
 import com.rechain.dao.perf.seed.rows.UserRows;
 import com.rechain.dao.services.Schema;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,18 +39,6 @@ record Visitors(List<Person> people, Group everyone) {
     private static final int BALLOTS = 100_000;
     private static final int CARDS = 20;
     private static final int DECIDED_CARDS = 5;
-
-    private static final String SESSIONS =
-            """
-            INSERT INTO session (id, account_id, user_agent, address, generation, created_at, last_used_at, idle_expires_at, expires_at)
-            SELECT id, id, '', '', 1, NOW(), NOW(), NOW() + INTERVAL 1 DAY, NOW() + INTERVAL 1 DAY FROM account\
-            """;
-    // The refresh token of a person is the id in hexadecimal, filled up to its length.
-    private static final String TOKENS =
-            """
-            INSERT INTO refresh_token (token_hash, session_id, generation, issued_at)
-            SELECT UNHEX(SHA2(RPAD(LOWER(HEX(id)), 43, '0'), 256)), id, 1, NOW() FROM account\
-            """;
 
     /**
      * A space.
@@ -92,15 +79,16 @@ record Visitors(List<Person> people, Group everyone) {
                 " SET visibility = 'PRIVATE' WHERE %s = UNHEX('"
                         + hex(groups.getLast().id())
                         + "')";
-        change(stores, Schema.USERS, SESSIONS, TOKENS, "UPDATE space" + secret.formatted("id"));
-        change(stores, Schema.PROPOSALS, "UPDATE space_reference" + secret.formatted("id"));
-        change(stores, Schema.VOTING, "UPDATE space_visibility" + secret.formatted("space_id"));
+        SeededSessions.open(stores);
+        stores.change(Schema.USERS, "UPDATE space" + secret.formatted("id"));
+        stores.change(Schema.PROPOSALS, "UPDATE space_reference" + secret.formatted("id"));
+        stores.change(Schema.VOTING, "UPDATE space_visibility" + secret.formatted("space_id"));
         List<Person> people = new ArrayList<>();
         // Neighbours in the list are in different spaces.
         for (int n = 0; n < PEOPLE; n++) {
             Group group = groups.get(1 + n % SPACES);
             UUID id = group.members().get(n / SPACES);
-            people.add(new Person(id, group, "dao_refresh=" + hex(id) + "0".repeat(11)));
+            people.add(new Person(id, group, SeededSessions.cookie(id)));
         }
         return new Visitors(people, groups.getFirst());
     }
@@ -158,16 +146,6 @@ record Visitors(List<Person> people, Group everyone) {
                 in.apply(Stage.OPEN),
                 in.apply(Stage.CLOSED),
                 all.stream().limit(CARDS).map(SeededProposal::id).toList());
-    }
-
-    private static void change(PlatformDatabases stores, Schema schema, String... statements)
-            throws SQLException {
-        try (Connection connection = stores.primary(schema);
-                Statement statement = connection.createStatement()) {
-            for (String sql : statements) {
-                statement.executeUpdate(sql);
-            }
-        }
     }
 
     private static String hex(UUID id) {

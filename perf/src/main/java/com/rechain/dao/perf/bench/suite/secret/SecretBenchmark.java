@@ -1,0 +1,134 @@
+package com.rechain.dao.perf.bench.suite.secret;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rechain.dao.perf.bench.trial.BallotRequests;
+import com.rechain.dao.perf.bench.trial.BenchSpace;
+import com.rechain.dao.perf.bench.trial.Benchmark;
+import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.MeasuredLoad;
+import com.rechain.dao.perf.bench.trial.Target;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.load.LoadResult;
+import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+
+/** Measures one secret vote of 10,000 voters, from its first ballot to its verification. */
+public final class SecretBenchmark implements Benchmark {
+    private static final Target VOTES = Target.of("secret votes", "/s");
+    private static final Target ALONE = Target.of("p99 of open votes", "ms");
+    private static final Target FLOODED =
+            Target.of("p99 of open votes in a flood of false proofs", "ms");
+    private static final Target CLOSING = Target.of("from the close to the result", "s");
+    private static final Target VERIFIED = Target.of("ballots verified", "/s").ratioAtLeast(2);
+    private static final Path TOOL =
+            Path.of(System.getProperty("user.home"), ".cache/rechain-dao/belenios/belenios-tool");
+    private static final int OPEN_RATE = 50;
+    private static final int FLOOD_RATE = 150;
+    private static final Duration LOAD_TIME = Duration.ofSeconds(8);
+
+    @Override
+    public BenchmarkDeclaration declaration() {
+        return BenchmarkDeclaration.of(
+                "secret",
+                "A secret vote with three answers and 10,000 weighted voters.",
+                "belenios-tool election verify",
+                "Each round casts its part of the ballots, four at a time, and sends 50 open votes a second, alone and next to 150 false ballots. Closing and verifying are measured once.",
+                VOTES,
+                ALONE,
+                FLOODED,
+                CLOSING,
+                VERIFIED);
+    }
+
+    @Override
+    public void measure(Trial trial) throws Exception {
+        TemporaryPlatform platform = trial.startUntrained(trial.root());
+        BenchElection election =
+                BenchElection.open(new PlatformDatabases(platform.backing(), platform.gateway()));
+        BenchSpace space = BenchSpace.create(platform.anonymous().trying(10));
+        BallotRequests open = new BallotRequests(space.members(20), space.openProposals(10));
+        List<PlannedRequest> forged = election.forged(FLOOD_RATE * 2);
+        IntFunction<List<BenchElection.Voter>> part =
+                n ->
+                        election.voters()
+                                .subList(
+                                        n * BenchElection.VOTERS / (trial.roundCount() + 1),
+                                        (n + 1) * BenchElection.VOTERS / (trial.roundCount() + 1));
+        URI gateway = platform.gateway();
+        election.cast(part.apply(0));
+        trial.warmUp(gateway, OPEN_RATE * 4, LOAD_TIME, open::next);
+        trial.rounds(round -> {
+            trial.figures().add(VOTES, election.cast(part.apply(round)));
+            openVotes(trial, ALONE, gateway, open);
+            CompletableFuture<MeasuredLoad> flood =
+                    CompletableFuture.supplyAsync(() ->
+                            trial.load(
+                                    "false proofs",
+                                    gateway,
+                                    FLOOD_RATE,
+                                    LOAD_TIME,
+                                    n -> forged.get((int) (n % forged.size()))));
+            openVotes(trial, FLOODED, gateway, open);
+            flood.join();
+        });
+        trial.figures().add(CLOSING, election.close());
+        verify(trial, election.publicData(platform.folder("election")));
+    }
+
+    private static void openVotes(Trial trial, Target target, URI gateway, BallotRequests open) {
+        LoadResult result =
+                trial.load("open votes", gateway, OPEN_RATE, LOAD_TIME, open::next).result();
+        if (trial.counts(target, result)) {
+            trial.figures().add(target, result.millis(99));
+        }
+    }
+
+    private static void verify(Trial trial, Path file) throws IOException, InterruptedException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        double ours =
+                rate(
+                        file,
+                        "10,000 ballots",
+                        java,
+                        "-jar",
+                        trial.root().resolve("tally/target/dao-verify.jar").toString(),
+                        file.toString());
+        if (Files.isExecutable(TOOL)) {
+            trial.figures()
+                    .add(
+                            VERIFIED,
+                            ours,
+                            rate(file, "all checks passed", TOOL.toString(), "election", "verify"));
+        } else {
+            trial.figures().add(VERIFIED, ours);
+            trial.figures()
+                    .note("without a peer: run voting-service/src/test/install-belenios-tool");
+        }
+    }
+
+    private static double rate(Path file, String verdict, String... command)
+            throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        Process program =
+                new ProcessBuilder(command)
+                        .directory(file.resolveSibling("").toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(program.getInputStream().readAllBytes(), UTF_8);
+        program.waitFor();
+        if (!output.contains(verdict) || output.contains("WRONG")) {
+            throw new IllegalStateException(command[0] + " did not accept the election: " + output);
+        }
+        return BenchElection.VOTERS * 1e9 / (System.nanoTime() - began);
+    }
+}

@@ -1,0 +1,32 @@
+package com.rechain.dao.perf.bench.trial;
+
+import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.services.Schema;
+import java.sql.SQLException;
+import java.util.UUID;
+
+/** Gives every seeded account a session, because checking thousands of passwords takes minutes. */
+public final class SeededSessions {
+    private static final String SESSIONS =
+            """
+            INSERT INTO session (id, account_id, user_agent, address, generation, created_at, last_used_at, idle_expires_at, expires_at)
+            SELECT id, id, '', '', 1, NOW(), NOW(), NOW() + INTERVAL 1 DAY, NOW() + INTERVAL 1 DAY FROM account\
+            """;
+    // The refresh token of a person is the id in hexadecimal, filled up to its length.
+    private static final String TOKENS =
+            """
+            INSERT INTO refresh_token (token_hash, session_id, generation, issued_at)
+            SELECT UNHEX(SHA2(RPAD(LOWER(HEX(id)), 43, '0'), 256)), id, 1, NOW() FROM account\
+            """;
+
+    private SeededSessions() {}
+
+    public static void open(PlatformDatabases stores) throws SQLException {
+        stores.change(Schema.USERS, SESSIONS, TOKENS);
+    }
+
+    /** The cookie for the first refresh of an account. */
+    public static String cookie(UUID accountId) {
+        return "dao_refresh=" + accountId.toString().replace("-", "") + "0".repeat(11);
+    }
+}
