@@ -13,9 +13,9 @@ const text = messages<typeof import("../i18n/ballot.en.json")>("ballot");
 export function ChoiceSummary({ system, choices, choice }: Omit<BallotSpec, "rules"> & { choice: Choice }) {
   if (isEncrypted(choice)) {
     return (
-      <p class="chosen row">
+      <p class="row">
         <Icon name="lock" />
-        {text("secret")}
+        <strong>{text("secret")}</strong>
       </p>
     );
   }

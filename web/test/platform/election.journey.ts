@@ -45,6 +45,7 @@ async function writeElection(phone, space) {
   await phone.page.getByRole("heading", { name: "When, and by which rules?" }).waitFor();
   await phone.tap("button", /^Next/);
   await phone.sees(/would need 2 of the 3 trustees/);
+  await phone.sees("Every member of the space can see who has voted, but not how.");
   await phone.sees(/Few people can vote/);
   await phone.sees(/Members have different weights/);
   return /write\/([\w-]+)/.exec(phone.page.url())[1];
@@ -86,8 +87,7 @@ it("elects three of five", async () => {
   const id = await writeElection(admin, space);
   // The form offers no vote that is as short as a test.
   await olga.send(`PATCH /proposals/${id}`, { endsAt: new Date(Date.now() + VOTING_MILLIS).toISOString() });
-  await admin.page.reload();
-  await admin.tap("button", "Publish");
+  await olga.send(`POST /proposals/${id}/publish`, {});
 
   const voter = await phoneOf();
   const sent = [];

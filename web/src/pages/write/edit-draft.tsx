@@ -27,7 +27,7 @@ const VIEWS: Record<StepName, ComponentType<StepProps>> = {
   vote: lazy(() => import("./vote/vote-step"), ["files", "rules"], placeholder),
   time: lazy(() => import("./time/time-step"), ["rules"], placeholder),
   actions: lazy(() => import("./actions/actions-step"), ["actions", "roles", "rules"], placeholder),
-  check: lazy(() => import("./review/review-step"), ["actions", "roles", "rules"], placeholder),
+  check: lazy(() => import("./review/review-step"), ["actions", "roles", "rules", "secret"], placeholder),
 };
 
 export default function EditDraftPage({ params: { id = "" }, query }: PageProps) {

@@ -3,7 +3,6 @@ import { useEffect, useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
 import { ActionButton } from "../../../components/form/action-button";
-import { lazy } from "../../../components/loading/lazy";
 import { confirm } from "../../../components/overlay/dialog";
 import { toast } from "../../../components/overlay/toast";
 import { Notice } from "../../../components/page/notice";
@@ -24,12 +23,11 @@ import { endIfPublished, saveDuration } from "../time/duration";
 import { toInstant } from "../time/time-zone";
 import { adviceFor } from "./advice";
 import { describePublishError, publishBlocker } from "./publish-blockers";
+import { SecretAdvice } from "./secret-advice";
 import { useDraftElectorate } from "./use-draft-electorate";
 import { WhoCanVote } from "./who-can-vote";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
-
-const SecretAdvice = lazy(() => import("./secret-advice"), ["secret"], null);
 
 /** The last step of a draft: a summary of everything, and the buttons to publish or discard it. */
 export default function ReviewStep({ session, settings, member }: StepProps) {

@@ -9,7 +9,7 @@ const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
 const FEW_VOTERS = 10;
 
 /** Tells the author of a secret vote who could still learn a choice, and what its totals can give away. */
-export default function SecretAdvice({ space, voters }: { space: Schemas["Space"]; voters: number | undefined }) {
+export function SecretAdvice({ space, voters }: { space: Schemas["Space"]; voters: number | undefined }) {
   const trustees = useGet("/api/v1/spaces/{spaceId}/trustees", { path: { spaceId: space.id } }).data;
   const members = useGet("/api/v1/spaces/{idOrSlug}/members", {
     path: { idOrSlug: space.id },

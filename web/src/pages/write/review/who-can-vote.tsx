@@ -41,7 +41,7 @@ export function WhoCanVote({ electorate: { size, countsInvitees, choose }, visib
           </>
         )}
       </Await>
-      <p>{text(`audience.${rules.visibility ?? "PUBLIC_LIVE"}.${visibility}`)}</p>
+      <p>{text(`audience.${rules.secret ? "SECRET" : (rules.visibility ?? "PUBLIC_LIVE")}.${visibility}`)}</p>
     </section>
   );
 }

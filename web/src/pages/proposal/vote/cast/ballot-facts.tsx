@@ -17,7 +17,9 @@ interface Props {
 export function BallotFacts({ proposal, weight }: Props) {
   const { rules } = proposal;
   const { space } = useVoter();
-  const secret = useGet(rules?.secret ? "/api/v1/proposals/{id}/secret" : null, { path: { id: proposal.id } }).data;
+  const { data: secret } = useGet(rules?.secret ? "/api/v1/proposals/{id}/secret" : null, {
+    path: { id: proposal.id },
+  });
   const holders = secret?.trustees.length ? { needed: secret.threshold, all: secret.trustees.length } : null;
   const change = rules?.changeOfVote ?? "UNTIL_CLOSE";
   const when = rules?.visibility ?? "PUBLIC_LIVE";
@@ -33,7 +35,8 @@ export function BallotFacts({ proposal, weight }: Props) {
         <li>
           <Icon name="lock" />
           <span>
-            {text("fact.secret")} {holders ? text("fact.secret.trustees", holders) : text("fact.secret.server")}{" "}
+            {text("fact.secret")}{" "}
+            {holders ? text("fact.secret.trustees", holders) : secret && text("fact.secret.server")}{" "}
             {text("fact.secret.audit")}
           </span>
         </li>
