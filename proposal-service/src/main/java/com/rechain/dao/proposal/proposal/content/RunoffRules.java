@@ -11,6 +11,7 @@ import com.rechain.dao.tally.rules.TieRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
  * Decides whether a tie is followed by a runoff, and makes its rules and wording. A runoff is the
@@ -76,15 +77,40 @@ public final class RunoffRules {
         boolean fixed =
                 before.system().equals(SystemName.BASIC.code())
                         || before.system().equals(SystemName.OPTIMISTIC.code());
+        List<String> left =
+                fixed ? choices : options.stream().map(option -> choices.get(option - 1)).toList();
         return new Wording(
                 before.title(),
-                before.body(),
+                fillsSeats(before) ? presenting(left, before) : before.body(),
                 before.system(),
-                fixed ? choices : options.stream().map(option -> choices.get(option - 1)).toList(),
+                left,
                 before.labels(),
                 before.rules(),
                 now,
                 now.plus(period),
                 hasPassed ? ActionPlan.NONE : before.plan());
+    }
+
+    /**
+     * The text without the sections of the other candidates. Each begins with its name as a
+     * heading.
+     */
+    private static String presenting(List<String> candidates, Wording before) {
+        StringJoiner kept = new StringJoiner("\n");
+        boolean isKept = true;
+        for (String line : before.body().lines().toList()) {
+            String name =
+                    line.startsWith("## ")
+                            ? line.substring(3).replaceAll("\\\\(.)", "$1").strip()
+                            : "";
+            if (before.choices().contains(name)) {
+                isKept = candidates.contains(name);
+            }
+            if (isKept) {
+                kept.add(line);
+            }
+        }
+        String text = kept.toString().strip();
+        return text.isEmpty() ? before.title() : text;
     }
 }

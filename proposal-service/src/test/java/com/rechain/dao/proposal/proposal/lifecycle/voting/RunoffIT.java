@@ -119,6 +119,9 @@ class RunoffIT {
         Map<String, Object> draft = choiceDraft(space.id());
         draft.put("system", "approval");
         draft.put(
+                "body",
+                "We elect two.\n\n## Copper\n\nI last a hundred years.\n\n## Reed\n\nI grow nearby.");
+        draft.put(
                 "rules",
                 Map.of(
                         "ties",
@@ -145,6 +148,7 @@ class RunoffIT {
 
         JsonPath next = read(runoffOf(id));
         assertThat(next.getList("choices")).isEqualTo(List.of("Slate", "Reed"));
+        assertThat(next.getString("body")).isEqualTo("We elect two.\n\n## Reed\n\nI grow nearby.");
         assertThat(next.getMap("rules.method"))
                 .containsEntry("seats", "1")
                 .containsEntry("mostApprovals", "1");
