@@ -41,7 +41,7 @@ public final class SecretMain {
             """
             Usage: ./dao secret vote <address of a proposal> <choice>
                      encrypts a choice, such as 1 or [2,3], casts it, and prints the receipt
-                   ./dao secret open <address of a proposal> <file with a trustee's code>
+                   ./dao secret open <address of a proposal> <recovery sheet, or a file with its code>
                      checks the log and every ballot, and sends this trustee's part of the decryption
             Both need an access token in DAO_TOKEN. With - as the choice, it is read from the standard input.\
             """;
@@ -131,11 +131,16 @@ public final class SecretMain {
 
     private String open(String file, Findings findings)
             throws CannotVerifyException, IOException, InterruptedException {
-        String code = VerifyOptions.text(file).replaceAll("[\\s-]", "");
-        if (!Base58.isWhole(code)) {
-            throw new CannotVerifyException(
-                    file + " must have only the 22 characters of a trustee's code.");
-        }
+        String code =
+                VerifyOptions.text(file)
+                        .lines()
+                        .map(line -> line.replaceAll("[\\h-]", ""))
+                        .filter(Base58::isWhole)
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new CannotVerifyException(
+                                        file
+                                                + " has no line with the 22 characters of a trustee's code."));
         BigInteger share =
                 new TrusteeSeed(code)
                         .open(

@@ -135,7 +135,7 @@ record VerifyOptions(
             boolean isUtf16 = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;
             return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
                     .replace("\uFEFF", "")
-                    .replace("\r\n", "\n");
+                    .replaceAll("(?<! ) *+(\r\n?|\n)", "\n");
         } catch (NoSuchFileException _) {
             throw new CannotVerifyException("There is no file " + file + ".");
         } catch (IOException e) {

@@ -59,6 +59,13 @@ class VerifyMainTest {
     }
 
     @Test
+    void spacesAtTheEndOfALineAreNoPartOfAFile() throws Exception {
+        Path file = Files.writeString(folder.resolve("checkpoint"), "a log  \r\n7 \r");
+
+        assertThat(VerifyOptions.text(file.toString())).isEqualTo("a log\n7\n");
+    }
+
+    @Test
     void anArchiveOfAnotherFormatIsRefused() throws Exception {
         Path file = folder.resolve("later.zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {

@@ -184,7 +184,10 @@ class SecretFixture {
     }
 
     static void open(Keeper keeper, Proposal proposal, Path folder) throws IOException {
-        Path code = Files.writeString(folder.resolve("code.txt"), keeper.seed.text() + "\r\n");
+        Path code =
+                Files.writeString(
+                        folder.resolve("code.txt"),
+                        "Recovery sheet\r\n\r\n" + keeper.seed.text() + "\r\n");
         ArchiveFixture.Verdict verdict =
                 command(keeper.client, "open", ArchiveFixture.address(proposal), code.toString());
         assertThat(verdict.output()).contains("Your part");
