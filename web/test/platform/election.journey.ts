@@ -127,7 +127,7 @@ it("elects three of five", async () => {
   await newPhone.sees(/Elected: Chen Wei, Amara Diallo,? and Emil Novak/);
 
   await admin.follow(await mailTo(olga.email, /^Result of .*Chen Wei/), "See the result");
-  await admin.sees(/Seats filled: 3 of 3\. Blank: 1\./);
+  await admin.sees(/Seats filled: 3 of 3\. Weight of blank ballots: 1\./);
   const minutes = await download(admin, "Minutes as PDF");
   expect(await readFile(await minutes.path(), "latin1")).toMatch(/^%PDF/);
   await admin.tap("link", /^Check the result/);

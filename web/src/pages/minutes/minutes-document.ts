@@ -57,7 +57,7 @@ function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Bloc
   return [
     { type: "CHAPTER", text: text("question", { number: proposal.number, title: proposal.title }) },
     { type: "EMPHASIS", text: headline },
-    { type: "PARAGRAPH", text: why },
+    { type: "PARAGRAPH", text: proposal.runoffProposalId ? `${why} ${steps("runoff.follows")}` : why },
     ...resultTables(result, model).map((rows): Block => ({ type: "TABLE", rows })),
     {
       type: "FACTS",

@@ -38,12 +38,7 @@ function Trustees({ space, role }: ManagedSpace) {
           {[forming, ready].map((group) => group && <TrusteeGroup key={group.id} group={group} {...shared} />)}
           {!ready && <Notice icon="lock">{text("advice.server")}</Notice>}
           {canManage(role) && !forming && ready && <Disclosure title={text("name.others")}>{form}</Disclosure>}
-          {canManage(role) && !forming && !ready && (
-            <Section title={text("name")}>
-              <p>{text("name.hint")}</p>
-              {form()}
-            </Section>
-          )}
+          {canManage(role) && !forming && !ready && <Section title={text("name")}>{form()}</Section>}
         </div>
       )}
     </Await>

@@ -43,7 +43,8 @@ export function NameTrustees({ spaceId, onNamed }: { spaceId: string; onNamed():
     onNamed();
   };
   return (
-    <>
+    <div class="stack">
+      <p>{text("name.hint")}</p>
       <SearchField label={text("name.search")} value={q} onSearch={setQ} />
       <Form action={text("name.send")} onSubmit={({ threshold }) => send(Number(threshold))}>
         <fieldset class="options">
@@ -69,6 +70,6 @@ export function NameTrustees({ spaceId, onNamed }: { spaceId: string; onNamed():
           ))}
         </Select>
       </Form>
-    </>
+    </div>
   );
 }

@@ -37,7 +37,7 @@ export function BallotFacts({ proposal, weight }: Props) {
           <span>
             {text("fact.secret")}{" "}
             {holders ? text("fact.secret.trustees", holders) : secret && text("fact.secret.server")}{" "}
-            {text("fact.secret.audit")}
+            {text("fact.secret.totals")} {text("fact.secret.audit")}
           </span>
         </li>
       ) : (

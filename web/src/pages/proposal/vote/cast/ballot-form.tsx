@@ -146,7 +146,12 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
         <div class="row">
           {(preview === null || preview.weight !== undefined) && (
             // The key makes it another button, so that pressing Enter twice does not skip the review.
-            <button key={action} type="submit" class="button primary" aria-busy={isLoading || isSent}>
+            <button
+              key={action}
+              type="submit"
+              class={isForNone ? "button" : "button primary"}
+              aria-busy={isLoading || isSent}
+            >
               {text(action)}
             </button>
           )}

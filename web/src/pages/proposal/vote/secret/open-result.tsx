@@ -59,7 +59,8 @@ export default function OpenResult({ proposal: { id, title, body, choices, rules
       <p>{text("open.hint")}</p>
       {ballots > MAX_BALLOTS_FOR_PHONES && (
         <p>
-          {text("open.command")} <code class="hash">{`./dao secret open ${location.origin}/p/${id} code.txt`}</code>
+          {text("open.command")}{" "}
+          <code class="hash">{`./dao secret open ${location.origin}/p/${id} trustee-recovery-sheet.txt`}</code>
         </p>
       )}
       {step === "code" ? (

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 class TrusteeService {
     /** A trustee who has sent nothing for this long may have closed the page. */
-    private static final Duration AWAY = Duration.ofMinutes(3);
+    private static final Duration AWAY = Duration.ofSeconds(15);
 
     private final Primary primary;
     private final Outbox outbox;
