@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Counts every vote again and compares with the counters and the certified results. */
+/**
+ * Counts every vote again and compares with the counters and the certified results. Of a secret
+ * vote it counts only the turnout; {@code ./dao verify} does the rest.
+ */
 final class VoteChecks {
     private static final String BALLOTS =
             """
@@ -61,6 +64,7 @@ final class VoteChecks {
         List<UUID> ids = List.copyOf(boxes.keySet());
         String in = StreamingQuery.list(ids.size());
         Map<UUID, Tally> recount = new HashMap<>();
+        Map<UUID, Count> turnout = new HashMap<>();
         boxes.forEach((id, box) -> recount.put(id, box.system().emptyTally(box.choices().size())));
         StreamingQuery.each(
                 voting,
@@ -72,12 +76,23 @@ final class VoteChecks {
                     BigInteger weight =
                             StreamingQuery.number(row, 3).multiply(BigInteger.valueOf(ballots));
                     Box box = Objects.requireNonNull(boxes.get(id));
-                    Objects.requireNonNull(recount.get(id))
-                            .add(box.choice(row.getString(2)), new Count(weight, ballots));
+                    Count count = new Count(weight, ballots);
+                    if (box.rules().isSecret()) {
+                        turnout.merge(id, count, Count::plus);
+                    } else {
+                        Objects.requireNonNull(recount.get(id))
+                                .add(box.choice(row.getString(2)), count);
+                    }
                 });
         Map<UUID, Map<String, Count>> running = running(in, ids);
-        recount.forEach((id, tally) ->
-                counters.equal(id, tally.counters(), running.getOrDefault(id, Map.of())));
+        recount.forEach((id, tally) -> {
+            Map<String, Count> stored = running.getOrDefault(id, Map.of());
+            if (turnout.containsKey(id)) {
+                counters.equal(id, List.of(turnout.get(id)), List.copyOf(stored.values()));
+            } else {
+                counters.equal(id, tally.counters(), stored);
+            }
+        });
         results(boxes, recount, in, ids);
     }
 
@@ -113,6 +128,11 @@ final class VoteChecks {
                 row -> {
                     UUID id = StreamingQuery.id(row, 1);
                     Box box = Objects.requireNonNull(boxes.get(id));
+                    results.equal(id, Sha256.hex(row.getString(3)), row.getString(4));
+                    outcomes.put(id, row.getString(2));
+                    if (box.rules().isSecret()) {
+                        return;
+                    }
                     Eligible eligible =
                             new Eligible(
                                     StreamingQuery.number(row, 5),
@@ -123,8 +143,6 @@ final class VoteChecks {
                             box.system().decide(tally, box.choices().size(), box.rules(), eligible);
                     String root = HexFormat.of().formatHex(row.getBytes(7));
                     results.equal(id, document(box, eligible, root, decision), row.getString(3));
-                    results.equal(id, Sha256.hex(row.getString(3)), row.getString(4));
-                    outcomes.put(id, row.getString(2));
                 });
         boxes.values().stream()
                 .filter(box -> box.state().equals("CLOSED"))
