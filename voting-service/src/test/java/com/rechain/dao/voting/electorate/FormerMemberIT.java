@@ -3,12 +3,14 @@ package com.rechain.dao.voting.electorate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 
+import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeUserServiceResource;
+import com.rechain.dao.voting.result.secret.SecretFixture;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
@@ -17,7 +19,9 @@ import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** A former member of a private space cannot see its votes and cannot vote. */
@@ -39,7 +43,13 @@ class FormerMemberIT {
                             "GET /api/v1/proposals/{id}/ballots/export",
                             "GET /api/v1/proposals/{id}/ballots/export/checksum",
                             "GET /api/v1/proposals/{id}/ballots/export/archive",
+                            "GET /api/v1/proposals/{id}/ballots/export/encrypted-archive",
                             "GET /api/v1/proposals/{id}/ballots/export/vote-file",
+                            "GET /api/v1/proposals/{id}/ballot/credential",
+                            "GET /api/v1/proposals/{id}/secret",
+                            "GET /api/v1/proposals/{id}/secret/share",
+                            "GET /api/v1/spaces/{spaceId}/trustees",
+                            "DELETE /api/v1/spaces/{spaceId}/trustees/{groupId}",
                             "GET /api/v1/proposals/{id}/ballot",
                             "GET /api/v1/proposals/{id}/ballot/status",
                             "DELETE /api/v1/proposals/{id}/ballot",
@@ -50,6 +60,16 @@ class FormerMemberIT {
                     .hidesStream("GET /api/v1/proposals/{id}/stream")
                     .hidesWith(BALLOT, "POST /api/v1/proposals/{id}/ballot/preview")
                     .hidesWith(BALLOT, "PUT /api/v1/proposals/{id}/ballot")
+                    .hidesWith(
+                            "{\"decryption\":\"{}\"}",
+                            "PUT /api/v1/proposals/{id}/secret/decryption")
+                    .hidesWith(
+                            "{\"threshold\":2,\"userIds\":[\"%s\",\"%s\"]}"
+                                    .formatted(UUID.randomUUID(), UUID.randomUUID()),
+                            "PUT /api/v1/spaces/{spaceId}/trustees")
+                    .hidesWith(
+                            "{\"round\":\"CERTIFICATE\",\"message\":\"{}\"}",
+                            "PUT /api/v1/spaces/{spaceId}/trustees/{groupId}/message")
                     .doesNotConcern(
                             "GET /log/checkpoint",
                             "GET /log/keys",
@@ -79,15 +99,42 @@ class FormerMemberIT {
         FakeSpace space = users.aSpace("PRIVATE");
         VoterClient member = VoterClient.of(space.aMember(5));
         VoterClient former = VoterClient.of(space.aMember(3));
-        Proposal proposal = votes.open(Proposal.running(space.id()));
-        member.cast(proposal, 1).then().statusCode(201);
-        String seen = former.cast(proposal, 1).header("Freshness-Token");
+        VoterClient admin = VoterClient.of(space.aMember("ADMIN", 1));
+        String groupId =
+                admin.with()
+                        .body(
+                                Map.of(
+                                        "threshold",
+                                        2,
+                                        "userIds",
+                                        List.of(admin.userId(), member.userId())))
+                        .put("/api/v1/spaces/{id}/trustees", space.id())
+                        .path("forming.id");
+        // A secret vote has all routes.
+        Proposal proposal = votes.open(SecretFixture.secret(space, SystemName.BASIC, "{}"));
+        SecretFixture.cast(member, proposal, "1");
+        String seen =
+                SecretFixture.put(
+                                former,
+                                proposal,
+                                SecretFixture.encrypt(former, proposal, List.of(1, 0, 0)))
+                        .header("Freshness-Token");
 
         space.remove(former.userId());
 
         Votes.await(() -> former.get("/tally", proposal).statusCode() == 404);
         RULE.assertKept(
-                former::with, member::with, Map.of("id", proposal.id(), "userId", member.userId()));
+                former::with,
+                member::with,
+                Map.of(
+                        "id",
+                        proposal.id(),
+                        "userId",
+                        member.userId(),
+                        "spaceId",
+                        space.id(),
+                        "groupId",
+                        groupId));
         assertThat(ledger.revisions(proposal.id())).isEqualTo(2);
         former.with()
                 .header("Freshness-Token", seen)

@@ -14,6 +14,7 @@ import com.rechain.dao.voting.writer.cast.CastOutcome;
 import com.rechain.dao.voting.writer.cast.SubmittedBallot;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.runtime.Startup;
 import io.quarkus.virtual.threads.VirtualThreads;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Locale;
@@ -24,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 
 /** Checks an encrypted ballot: first what is cheap, then its proofs. */
+@Startup
 @ApplicationScoped
 public class SecretBallotCheck {
     private final ProofPool pool;

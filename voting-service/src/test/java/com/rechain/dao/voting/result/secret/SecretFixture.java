@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /** Votes in secret as a program does, and takes trustees through their ceremony. */
 @Singleton
-class SecretFixture {
+public class SecretFixture {
     static final String ARCHIVE = "/ballots/export/archive";
 
     @Inject Votes votes;
@@ -52,7 +52,7 @@ class SecretFixture {
     /** A trustee, and the code on the recovery sheet. */
     record Keeper(VoterClient client, TrusteeSeed seed) {}
 
-    static Proposal secret(FakeSpace space, SystemName system, String rules) {
+    public static Proposal secret(FakeSpace space, SystemName system, String rules) {
         return Proposal.running(space.id())
                 .under(
                         system,
@@ -61,7 +61,7 @@ class SecretFixture {
                                 .toString());
     }
 
-    static String encrypt(VoterClient voter, Proposal proposal, List<Integer> ticks) {
+    public static String encrypt(VoterClient voter, Proposal proposal, List<Integer> ticks) {
         return encryptAll(voter, proposal, List.of(ticks));
     }
 
@@ -74,12 +74,12 @@ class SecretFixture {
                 ticks);
     }
 
-    static Response put(VoterClient voter, Proposal proposal, String encrypted) {
+    public static Response put(VoterClient voter, Proposal proposal, String encrypted) {
         return voter.put(proposal, Messages.object().put("encrypted", encrypted).toString());
     }
 
     /** Returns the receipt. */
-    static String cast(VoterClient voter, Proposal proposal, String choice) {
+    public static String cast(VoterClient voter, Proposal proposal, String choice) {
         SecretVote vote =
                 new SecretVote(proposal.id(), proposal.rules(), proposal.choices().size());
         BallotCheck check =
