@@ -104,7 +104,7 @@ class BackupDrillIT {
                 .containsExactly(Integer.toString(ENOUGH), "0", "0");
         assertThat(Verifier.verify(running, "--checkpoint", earlier.toString()))
                 .contains("The log was restored from a backup", "VERIFIED");
-        assertThat(Vote.scores(secret.awaitState("COMPLETED").tally()))
+        assertThat(Vote.scores(secret.awaitState("DEFEATED").tally()))
                 .containsExactly("0", "1", "0");
         assertThat(Verifier.verify(secret)).contains("VERIFIED");
     }
