@@ -66,8 +66,8 @@ record EncryptedAnswer(Question question, List<Ciphertext> choices, List<List<Pr
     boolean isProved(Election election, String voter) {
         List<Disjunction> statements = question.statements(voter, choices);
         return IntStream.range(0, statements.size())
-                .allMatch(i ->
-                        statements.get(i).isProvedBy(proofs.get(i), choices, election.multiples()));
+                .allMatch(
+                        i -> statements.get(i).isProvedBy(proofs.get(i), choices, election.key()));
     }
 
     JsonNode toJson() {

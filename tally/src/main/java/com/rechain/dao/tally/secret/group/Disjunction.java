@@ -2,7 +2,9 @@ package com.rechain.dao.tally.secret.group;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -63,26 +65,30 @@ public record Disjunction(String context, List<Claim> claims) {
                 .toList();
     }
 
-    public boolean isProvedBy(
-            List<Proof> proofs, List<Ciphertext> ciphertexts, Function<BigInteger, Point> key) {
+    public boolean isProvedBy(List<Proof> proofs, List<Ciphertext> ciphertexts, Point key) {
         if (proofs.size() != claims.size()) {
             return false;
         }
         StringJoiner commitments = new StringJoiner(",", context, "");
+        // Claims about one sum share its points, which are quicker to multiply a second time.
+        Map<List<Integer>, Ciphertext> sums = new HashMap<>();
         for (int i = 0; i < claims.size(); i++) {
             Claim claim = claims.get(i);
             Proof proof = proofs.get(i);
             Ciphertext sum =
-                    ciphertexts.subList(claim.from, claim.to).stream()
-                            .reduce(Ciphertext::plus)
-                            .orElseThrow();
-            Point rest =
-                    sum.beta()
-                            .timesPlusBase(
-                                    proof.challenge(),
-                                    proof.challenge().multiply(BigInteger.valueOf(-claim.value)));
-            commitments.add(
-                    proof.commitment(sum.alpha()) + "," + key.apply(proof.response()).plus(rest));
+                    sums.computeIfAbsent(
+                            List.of(claim.from, claim.to),
+                            _ ->
+                                    ciphertexts.subList(claim.from, claim.to).stream()
+                                            .reduce(Ciphertext::plus)
+                                            .orElseThrow());
+            Point second =
+                    Point.sumOf(
+                            key.term(proof.response()),
+                            sum.beta().term(proof.challenge()),
+                            Point.BASE.term(
+                                    proof.challenge().multiply(BigInteger.valueOf(-claim.value))));
+            commitments.add(proof.commitment(sum.alpha()) + "," + second);
         }
         return Scalars.hash(commitments.toString())
                 .equals(sum(proofs.stream().map(Proof::challenge)));

@@ -19,13 +19,15 @@ public final class Point {
     public static final Point BASE = new Point(Constants.ED25519_BASEPOINT, null);
 
     private static final Pattern TEXT = Pattern.compile("[0-9a-f]{64}");
-    private static final BigInteger MINUS_ONE = Scalars.ORDER.subtract(BigInteger.ONE);
     private static final String OUTSIDE = "a point is outside the group";
 
     private final EdwardsPoint point;
 
     /** Writing it takes a division, so it is kept. */
     private @Nullable String text;
+
+    /** Made at the first use. Threads may each make their own. */
+    private @Nullable Powers powers;
 
     private Point(EdwardsPoint point, @Nullable String text) {
         this.point = point;
@@ -37,9 +39,10 @@ public final class Point {
      */
     public static Point parse(String text) {
         Point read = parseChecked(text);
+        EdwardsPoint timesOrder =
+                Powers.sum(List.of(new Powers.Term(read.powers(), Scalars.ORDER)));
         BrokenException.unless(
-                write(read.point).equals(text)
-                        && read.timesPublic(MINUS_ONE).plus(read).equals(ZERO),
+                write(read.point).equals(text) && write(timesOrder).equals(ZERO.toString()),
                 OUTSIDE);
         return read;
     }
@@ -78,19 +81,23 @@ public final class Point {
         return new Point(point.multiply(scalar(secret)), null);
     }
 
-    /** Faster, and its time tells the factor. */
+    /** Faster, most of all for a small factor, and its time tells the factor. */
     public Point timesPublic(BigInteger factor) {
-        return factor.equals(BigInteger.ONE) ? this : timesPlusBase(factor, BigInteger.ZERO);
+        return factor.equals(BigInteger.ONE)
+                ? this
+                : new Point(
+                        EdwardsPoint.vartimeDoubleScalarMultiplyBasepoint(
+                                scalar(factor), point, Scalar.ZERO),
+                        null);
     }
 
-    /**
-     * {@code factor} times this point, plus {@code ofBase} times the base point. Both are public.
-     */
-    public Point timesPlusBase(BigInteger factor, BigInteger ofBase) {
-        return new Point(
-                EdwardsPoint.vartimeDoubleScalarMultiplyBasepoint(
-                        scalar(factor), point, scalar(ofBase)),
-                null);
+    /** This point with a public factor, for {@link #sumOf}. */
+    Powers.Term term(BigInteger factor) {
+        return new Powers.Term(powers(), factor.mod(Scalars.ORDER));
+    }
+
+    static Point sumOf(Powers.Term... terms) {
+        return new Point(Powers.sum(List.of(terms)), null);
     }
 
     /** Like {@link #times} and three times as fast, for a point that is multiplied often. */
@@ -115,6 +122,15 @@ public final class Point {
     @Override
     public int hashCode() {
         return toString().hashCode();
+    }
+
+    private Powers powers() {
+        Powers made = powers;
+        if (made == null) {
+            made = new Powers(point);
+            powers = made;
+        }
+        return made;
     }
 
     private static String write(EdwardsPoint point) {

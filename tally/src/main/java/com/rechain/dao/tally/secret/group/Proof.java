@@ -33,7 +33,7 @@ public record Proof(BigInteger challenge, BigInteger response) {
 
     /** The point that the maker committed to, if this step is true for {@code key}. */
     public Point commitment(Point key) {
-        return key.timesPlusBase(challenge, response);
+        return Point.sumOf(key.term(challenge), Point.BASE.term(response));
     }
 
     public JsonNode toJson() {
