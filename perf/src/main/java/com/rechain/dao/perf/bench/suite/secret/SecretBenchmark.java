@@ -1,7 +1,5 @@
 package com.rechain.dao.perf.bench.suite.secret;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
@@ -9,6 +7,7 @@ import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.VerifierRun;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.platform.PlatformDatabases;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 
 /** Measures one secret vote of 10,000 voters, from its first ballot to its verification. */
 public final class SecretBenchmark implements Benchmark {
@@ -58,6 +58,7 @@ public final class SecretBenchmark implements Benchmark {
         BenchSpace space = BenchSpace.create(platform.anonymous().trying(10));
         BallotRequests open = new BallotRequests(space.members(20), space.openProposals(10));
         List<PlannedRequest> forged = election.forged(FLOOD_RATE * 2);
+        LongFunction<PlannedRequest> falseProofs = n -> forged.get((int) (n % forged.size()));
         IntFunction<List<BenchElection.Voter>> part =
                 n ->
                         election.voters()
@@ -67,17 +68,14 @@ public final class SecretBenchmark implements Benchmark {
         URI gateway = platform.gateway();
         election.cast(part.apply(0));
         trial.warmUp(gateway, OPEN_RATE * 4, LOAD_TIME, open::next);
+        trial.warmUp(gateway, FLOOD_RATE, LOAD_TIME, falseProofs);
         trial.rounds(round -> {
             trial.figures().add(VOTES, election.cast(part.apply(round)));
             openVotes(trial, ALONE, gateway, open);
             CompletableFuture<MeasuredLoad> flood =
                     CompletableFuture.supplyAsync(() ->
                             trial.load(
-                                    "false proofs",
-                                    gateway,
-                                    FLOOD_RATE,
-                                    LOAD_TIME,
-                                    n -> forged.get((int) (n % forged.size()))));
+                                    "false proofs", gateway, FLOOD_RATE, LOAD_TIME, falseProofs));
             openVotes(trial, FLOODED, gateway, open);
             flood.join();
         });
@@ -94,41 +92,21 @@ public final class SecretBenchmark implements Benchmark {
     }
 
     private static void verify(Trial trial, Path file) throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         double ours =
-                rate(
-                        file,
-                        "10,000 ballots",
-                        java,
-                        "-jar",
-                        trial.root().resolve("tally/target/dao-verify.jar").toString(),
-                        file.toString());
+                BenchElection.VOTERS
+                        / new VerifierRun(file, "10,000 ballots").ofOurJar(trial.root());
         if (Files.isExecutable(TOOL)) {
             trial.figures()
                     .add(
                             VERIFIED,
                             ours,
-                            rate(file, "all checks passed", TOOL.toString(), "election", "verify"));
+                            BenchElection.VOTERS
+                                    / new VerifierRun(file, "all checks passed")
+                                            .of(TOOL.toString(), "election", "verify"));
         } else {
             trial.figures().add(VERIFIED, ours);
             trial.figures()
                     .note("without a peer: run voting-service/src/test/install-belenios-tool");
         }
-    }
-
-    private static double rate(Path file, String verdict, String... command)
-            throws IOException, InterruptedException {
-        long began = System.nanoTime();
-        Process program =
-                new ProcessBuilder(command)
-                        .directory(file.resolveSibling("").toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        String output = new String(program.getInputStream().readAllBytes(), UTF_8);
-        program.waitFor();
-        if (!output.contains(verdict) || output.contains("WRONG")) {
-            throw new IllegalStateException(command[0] + " did not accept the election: " + output);
-        }
-        return BenchElection.VOTERS * 1e9 / (System.nanoTime() - began);
     }
 }

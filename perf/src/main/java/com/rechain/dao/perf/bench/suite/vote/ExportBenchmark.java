@@ -5,12 +5,14 @@ import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.VerifierRun;
 import com.rechain.dao.perf.peer.ExternalProgram;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.perf.seed.Seeding;
 import com.rechain.dao.perf.seed.layout.SeedLayout;
 import com.rechain.dao.perf.seed.layout.SeedSize;
+import com.rechain.dao.perf.seed.layout.SeededProposal;
 import com.rechain.dao.services.Schema;
 import java.io.BufferedReader;
 import java.io.InputStream;
@@ -18,16 +20,22 @@ import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
-/** Measures the export of all ballots of a large vote as CSV. */
+/** Measures the export of all ballots of a large vote as CSV, and its archive. */
 public final class ExportBenchmark implements Benchmark {
     private static final Target TIME = Target.of("time for a million ballots", "s").ratioAtMost(3);
 
+    private static final Target CLOSING = Target.of("from the close to the result", "s");
+    private static final Target ARCHIVE = Target.of("time for their archive", "s");
+    private static final Target SIZE = Target.of("size of the archive", "MB");
+    private static final Target VERIFYING =
+            Target.of("time to verify it with a heap of 1 GiB", "s");
     private static final int BALLOTS = 1_000_000;
     private static final int PROPOSALS = 10;
     private static final String ROWS =
@@ -41,10 +49,14 @@ public final class ExportBenchmark implements Benchmark {
     public BenchmarkDeclaration declaration() {
         return BenchmarkDeclaration.of(
                 "export",
-                "All ballots of one vote as CSV, through the gateway.",
+                "All ballots of one vote as CSV and as an archive, through the gateway.",
                 "the database's own client, which prints the same rows",
-                "One download after the other, after one that is not measured.",
-                TIME);
+                "One download after the other, after one that is not measured. Closing, the archive and its verification are measured once.",
+                TIME,
+                CLOSING,
+                ARCHIVE,
+                SIZE,
+                VERIFYING);
     }
 
     @Override
@@ -59,9 +71,10 @@ public final class ExportBenchmark implements Benchmark {
                         BALLOTS,
                         1,
                         Instant.now().truncatedTo(ChronoUnit.DAYS));
-        new Seeding(new PlatformDatabases(platform.backing(), platform.gateway()), System.out)
-                .seed(size);
-        UUID vote = new SeedLayout(size).proposal(0).id();
+        PlatformDatabases stores = new PlatformDatabases(platform.backing(), platform.gateway());
+        new Seeding(stores, System.out).seed(size);
+        SeededProposal proposal = new SeedLayout(size).proposal(0);
+        UUID vote = proposal.id();
         URL export =
                 platform.gateway().resolve("/api/v1/proposals/" + vote + "/ballots/export").toURL();
         ProcessBuilder query = query(client, platform.backing().replica(), vote);
@@ -72,6 +85,26 @@ public final class ExportBenchmark implements Benchmark {
                                 TIME,
                                 seconds(export::openStream),
                                 seconds(() -> query.start().getInputStream())));
+        archive(trial, platform, new SeededLog(stores, proposal));
+    }
+
+    private static void archive(Trial trial, TemporaryPlatform platform, SeededLog log)
+            throws Exception {
+        System.out.println("  logging the ballots");
+        log.fill();
+        System.out.println("  closing the vote");
+        trial.figures().add(CLOSING, log.close());
+        Path file = Files.createDirectories(platform.folder("archive")).resolve("vote.zip");
+        long began = System.nanoTime();
+        try (InputStream archive =
+                platform.gateway()
+                        .resolve(log.path("/ballots/export/archive"))
+                        .toURL()
+                        .openStream()) {
+            trial.figures().add(SIZE, Files.copy(archive, file) / 1e6);
+        }
+        trial.figures().add(ARCHIVE, (System.nanoTime() - began) / 1e9);
+        trial.figures().add(VERIFYING, new VerifierRun(file, "VERIFIED:").ofOurJar(trial.root()));
     }
 
     private static ProcessBuilder query(Path client, Database database, UUID vote) {
