@@ -76,7 +76,7 @@ function useCachedLookup<T>(
   return known.id === id ? known.value : null;
 }
 
-const loadPerson = batched(
+export const loadPerson = batched(
   (id) => api.get("/api/v1/users", { query: { id } }),
   ({ id }) => id,
 );

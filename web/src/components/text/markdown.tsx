@@ -181,7 +181,7 @@ export function safeHref(href: string): string | null {
 const NAMED: Record<string, string> = { amp: "&", lt: "<", gt: ">", quot: '"', nbsp: "\u00a0" };
 
 /** People write `&amp;` where Markdown wants it. */
-function decodeEntities(text: string): string {
+export function decodeEntities(text: string): string {
   return text.replace(/&(?:#(\d{1,6})|(\w+));/g, (whole, code, name) =>
     code ? String.fromCodePoint(Math.min(Number(code), 0x10ffff)) : (NAMED[name] ?? whole),
   );

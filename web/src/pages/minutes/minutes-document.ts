@@ -1,10 +1,11 @@
 // Words the minutes of decided votes in the reader's language, with the sentences that the pages have.
+
 import type { Schemas } from "../../api/types";
 import type { Checkpoint } from "../../audit/log/note";
 import { intlFormatter } from "../../i18n/intl-cache";
 import { language } from "../../i18n/language";
 import { messages } from "../../i18n/messages";
-import { formatNumber } from "../../i18n/numbers";
+import { formatList, formatNumber } from "../../i18n/numbers";
 import { formatWeight } from "../../i18n/weights";
 import { summarizeResult } from "../../results/result-summary";
 import { describeThreshold, isAsked } from "../../results/threshold-list";
@@ -12,6 +13,7 @@ import { modelOfResult } from "../../results/view-model";
 import { votingSentences } from "../../rules/voting-sentences";
 import { timelineOf } from "../proposal/timeline";
 import { resultTables } from "./result-tables";
+import { textBlocks } from "./text-blocks";
 
 const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
 const steps = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
@@ -21,6 +23,8 @@ type Block = Schemas["PdfBlock"];
 export interface DecidedVote {
   proposal: Schemas["Proposal"];
   result: Schemas["ResultView"];
+  /** Those of a secret vote; none if the server alone held the key. */
+  trustees?: readonly { name: string; hasOpened: boolean }[];
 }
 
 export interface MinutesContext {
@@ -39,12 +43,16 @@ export function minutesDocument(votes: readonly DecidedVote[], context: MinutesC
     blocks: [
       { type: "PARAGRAPH", text: text("made", { time: formatExact(context.now, context.zone) }) },
       ...votes.flatMap((vote) => [...outcome(vote), ...procedure(vote, context), ...proof(vote, context)]),
+      {
+        type: "PARAGRAPH",
+        text: text("sign.for", { numbers: formatList(votes.map(({ proposal }) => formatNumber(proposal.number))) }),
+      },
       { type: "SIGNATURES", rows: [[text("sign.date")], [text("sign.chair")], [text("sign.secretary")]] },
     ],
   };
 }
 
-function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Block[] {
+function outcome({ proposal, result: { result, decidedBy }, trustees = [] }: DecidedVote): Block[] {
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   const people = (count: string, weight: string) =>
@@ -64,12 +72,25 @@ function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Bloc
       rows: [
         [text("eligible"), people(voters, weight)],
         [text("cast"), people(result.cast.ballots, result.cast.weight)],
-        ...(proposal.rules?.secret ? [[text("secret"), text("secret.how")]] : []),
+        ...(result.election && proposal.rules?.method?.none
+          ? [[text("blank"), formatWeight(result.election.blank, proposal)]]
+          : []),
+        ...(proposal.rules?.secret ? [[text("secret"), text("secret.how")], ...keyHolders(trustees)] : []),
         ...(represented && represented !== "0" ? [[text("represented"), formatNumber(represented)]] : []),
         ...thresholds,
       ],
     },
   ];
+}
+
+function keyHolders(trustees: NonNullable<DecidedVote["trustees"]>): string[][] {
+  const names = (some: typeof trustees) => formatList(some.map(({ name }) => name));
+  return trustees.length === 0
+    ? [[text("key"), text("key.server")]]
+    : [
+        [text("key"), text("key.trustees", { names: names(trustees) })],
+        [text("key.opened"), names(trustees.filter(({ hasOpened }) => hasOpened))],
+      ];
 }
 
 function procedure({ proposal, result }: DecidedVote, { zone, now }: MinutesContext): Block[] {
@@ -79,6 +100,8 @@ function procedure({ proposal, result }: DecidedVote, { zone, now }: MinutesCont
   const all = [...times, [text("certified"), result.certifiedAt] as const];
   all.sort(([, one], [, other]) => Date.parse(one) - Date.parse(other));
   return [
+    { type: "HEADING", text: text("text") },
+    ...textBlocks(proposal.body),
     { type: "HEADING", text: text("rules") },
     { type: "LIST", rows: votingSentences(proposal.rules ?? {}, proposal.system, proposal).map((one) => [one]) },
     { type: "HEADING", text: text("times") },

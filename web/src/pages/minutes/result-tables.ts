@@ -20,6 +20,9 @@ export function resultTables(result: ResultDocument, model: TallyViewModel): Tab
   if (result.rounds) {
     return split(roundTable(result.rounds, model));
   }
+  if (result.election) {
+    return [electionTable(result.winners, model)];
+  }
   if (result.spending) {
     return [budgetTable(result.spending, model)];
   }
@@ -34,6 +37,15 @@ function scoreTable({ scores, cast, system, scoreScale }: TallyViewModel): Table
     [text("option"), scoreScale.weightUnit ?? text(isWeight ? "column.votes" : "column.points"), text("column.share")],
     ...scores.map(({ label, value }) => [label, formatScore(value, scoreScale, 3), share(value)]),
   ].map((row) => row.slice(0, isWeight ? 3 : 2));
+}
+
+function electionTable(winners: readonly number[], model: TallyViewModel): Table {
+  const scores = [...model.scores].sort((one, other) => other.value.compare(one.value));
+  const [head = [], ...rows] = scoreTable({ ...model, scores });
+  return [
+    [own("candidate"), ...head.slice(1), own("elected")],
+    ...scores.map(({ choice }, i) => [...(rows[i] ?? []), own(winners.includes(choice) ? "yes" : "no")]),
+  ];
 }
 
 function roundTable(rounds: NonNullable<ResultDocument["rounds"]>, { scores, scale }: TallyViewModel): Table {

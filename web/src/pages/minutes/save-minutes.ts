@@ -1,5 +1,7 @@
 // Loads what the minutes of some votes say, and saves them as one PDF.
+
 import { api } from "../../api/client";
+import { loadPerson } from "../../api/lookups";
 import { parseCheckpoint } from "../../audit/log/note";
 import { fetchLog } from "../../audit/log/public-log";
 import { saveFile } from "../../components/file/save-file";
@@ -20,7 +22,11 @@ export async function saveMinutes(spaceId: string, ids: readonly string[]): Prom
       api.get("/api/v1/proposals/{id}", { path: { id } }),
       api.get("/api/v1/proposals/{id}/result", { path: { id } }),
     ]);
-    votes.push({ proposal: proposal.data, result: result.data });
+    votes.push({
+      proposal: proposal.data,
+      result: result.data,
+      trustees: proposal.data.rules?.secret ? await trusteesOf(id) : [],
+    });
   }
   votes.sort((one, other) => one.proposal.number - other.proposal.number);
   const pdf = await api.pdf(
@@ -34,4 +40,14 @@ export async function saveMinutes(spaceId: string, ids: readonly string[]): Prom
   );
   const numbers = new Set([votes[0]?.proposal.number, votes.at(-1)?.proposal.number]);
   saveFile(new File([pdf], `${[text("file"), space.slug, ...numbers].join("-")}.pdf`, { type: pdf.type }));
+}
+
+async function trusteesOf(id: string): Promise<NonNullable<DecidedVote["trustees"]>> {
+  const { data } = await api.get("/api/v1/proposals/{id}/secret", { path: { id } });
+  return Promise.all(
+    data.trustees.map(async ({ userId, hasOpened }) => ({
+      name: (await loadPerson(userId))?.displayName ?? userId,
+      hasOpened,
+    })),
+  );
 }

@@ -1,11 +1,14 @@
 // Tests what the minutes say of each voting system.
+
 import { afterEach, beforeAll, expect, it } from "vitest";
 import { countVote } from "../../../src/count/count";
 import { decidedBy } from "../../../src/count/decided-by";
+import { withDefaultRules } from "../../../src/count/defaults";
 import { LANGUAGES, setLanguage } from "../../../src/i18n/language";
 import { loadMessages } from "../../../src/i18n/messages";
 import { SAMPLE_VOTES } from "../../../src/pages/gallery/sample-votes";
 import { minutesDocument } from "../../../src/pages/minutes/minutes-document";
+import { textBlocks } from "../../../src/pages/minutes/text-blocks";
 
 const HASH = "3f".repeat(32);
 const [startsAt, endsAt] = ["2026-03-01T09:00:00Z", "2026-03-08T17:00:00Z"];
@@ -22,7 +25,16 @@ function decided(vote, i = 0) {
   const { system, rules } = vote;
   const times = { publishedAt: startsAt, startsAt, endsAt, executedAt: null };
   return {
-    proposal: { id: "p1", number: i + 1, title: `A vote by ${system}`, system, rules, rulesHash: HASH, ...times },
+    proposal: {
+      id: "p1",
+      body: "~~Old~~ ![A map](/images/a)",
+      number: i + 1,
+      title: `A vote by ${system}`,
+      system,
+      rules,
+      rulesHash: HASH,
+      ...times,
+    },
     result: { result, decidedBy: decidedBy(result), resultHash: HASH, certifiedAt: "2026-03-08T17:00:03Z" },
   };
 }
@@ -61,4 +73,51 @@ it("gives times in the zone of the space, with their year", () => {
   expect(Object.fromEntries(blocks.findLast(({ type }) => type === "FACTS").rows)["Voting closes"]).toMatch(
     /March 8, 2026 at 6:00:00\sPM GMT\+1/,
   );
+});
+
+it("has the text with its numbers, and says what is struck out", () => {
+  const body =
+    "# Fee\n\nIt is ~~10~~ **12** &amp; due\nin [May](https://a.example).\n\n3. Pay\n4. Row\n\n|a|b|\n|-|-|\n|1|2|";
+
+  expect(textBlocks(body).map(({ text }) => text)).toEqual([
+    "Fee",
+    "It is [struck out: 10] 12 & due in May (https://a.example).",
+    "3. Pay",
+    "4. Row",
+    "a | b",
+    "1 | 2",
+  ]);
+});
+
+it.each(["word ", "🌳"])("splits a long paragraph of %j and loses nothing", (word) => {
+  const parts = textBlocks(word.repeat(5000)).map(({ text }) => text);
+
+  expect(Math.max(...parts.map(({ length }) => length))).toBeLessThanOrEqual(2000);
+  expect(parts.join(word.endsWith(" ") ? " " : "")).toBe(word.repeat(5000).trim());
+});
+
+it("ranks the candidates of an election, and names its trustees", () => {
+  const election = {
+    system: "approval",
+    choices: ["A", "B", "C"],
+    rules: withDefaultRules("approval", { method: { none: true, seats: "2" }, secret: "belenios-3.3.0" }),
+    eligible: { weight: "10", voters: "10" },
+    groups: [],
+    sums: { options: [4n, 2n, 9n], blank: 1n, cast: { weight: 10n, ballots: 10n } },
+  };
+  const trustees = ["Olga", "Petra", "Ravi"].map((name, i) => ({ name, hasOpened: i > 0 }));
+  const facts = (vote) =>
+    Object.fromEntries(minutesDocument([vote], context).blocks.find(({ type }) => type === "FACTS").rows);
+
+  expect(tablesOf(election)[0].map(String)).toEqual([
+    "Candidate,Votes,Share,Elected",
+    "C,9,90%,yes",
+    "A,4,40%,yes",
+    "B,2,20%,no",
+  ]);
+  expect(facts({ ...decided(election), trustees })).toMatchObject({
+    "Weight of blank ballots": "1",
+    "Result opened by": "Petra and Ravi",
+  });
+  expect(facts(decided(election))["Key held by"]).toBe("the server alone");
 });

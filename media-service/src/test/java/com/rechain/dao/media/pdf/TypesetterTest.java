@@ -38,6 +38,7 @@ class TypesetterTest {
     void aDocumentIsTaggedAndHasItsFonts() throws Exception {
         try (PDDocument pdf = typeset("de", MINUTES)) {
             assertThat(pdf.getNumberOfPages()).isEqualTo(2);
+            assertThat(new PDFTextStripper().getText(pdf)).contains("1/2", "2/2");
             assertThat(pdf.getDocumentCatalog().getLanguage()).isEqualTo("de");
             assertThat(pdf.getDocumentCatalog().getMarkInfo().isMarked()).isTrue();
             assertThat(tags(pdf.getDocumentCatalog().getStructureTreeRoot()))
