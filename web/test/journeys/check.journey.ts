@@ -27,7 +27,7 @@ it("warns of a rewritten log until the evidence is saved", async () => {
   await page.getByText("Verified: the result follows").waitFor();
 });
 
-it("finds a signed receipt of a running vote in the log, and refuses a forged signature", async () => {
+it("finds a signed receipt of a running vote in the log, and refuses a forged or replaced one", async () => {
   const { proposals, ballots, people, log } = mock().data;
   const mine = ballots.get(people[0].id);
   const vote = proposals.find(({ id, state }) => state === "ACTIVE" && mine.has(id));
@@ -35,7 +35,7 @@ it("finds a signed receipt of a running vote in the log, and refuses a forged si
   await page.getByText("What the receipt is for").click();
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Save with the platform")]);
   const signed = JSON.parse(await readFile(await download.path(), "utf8"));
-  await page.getByRole("link", { name: "Check it" }).click();
+  await page.getByRole("link", { name: "Check the receipt" }).click();
   const check = (file) =>
     page
       .getByLabel("The file of your receipt")
@@ -52,6 +52,10 @@ it("finds a signed receipt of a running vote in the log, and refuses a forged si
   await press(page, "Check my stored vote");
   await page.getByText("The vote on this receipt is in the public log.").waitFor();
   expect(await page.getByLabel("The file of your receipt").inputValue()).toBe("");
+
+  mine.set(vote.id, { ...mine.get(vote.id), revision: signed.receipt.revision + 1 });
+  await check(signed);
+  await page.getByText("A later vote in your name has replaced this one.").waitFor();
 });
 
 it("lists who could vote below the result", async () => {
@@ -60,6 +64,7 @@ it("lists who could vote below the result", async () => {
 
   await page.getByText("Who could vote").click();
 
-  await page.locator("p", { hasText: "Ada" }).getByText("and 4 from others").waitFor();
+  const weight = page.locator("p", { hasText: "Ada" }).getByText("and 4 from others");
+  expect(await weight.evaluate((one) => getComputedStyle(one.parentElement).display)).toBe("flex");
   await expectAccessible(page);
 });

@@ -53,6 +53,8 @@ it("saves the minutes of one vote with its numbers, hashes and address", async (
     expect.arrayContaining([vote.rulesHash, log.checkpoint().split("\n")[2]]),
   );
   expect(minutes.of("QR_CODE")[0].rows[0][0]).toBe(`${page.url()}/check`);
+  expect(minutes.all).toContain(vote.body.slice(0, 20));
+  expect(minutes.of("PARAGRAPH").at(-1).text).toBe(`The signatures confirm the minutes of No. ${vote.number}.`);
   expect(minutes.of("SIGNATURES")).toHaveLength(1);
 });
 
@@ -85,5 +87,8 @@ it("prints a proposal in light colours, without what can only be pressed", async
   const controls = page.locator(":is(button:not(.enlarge), nav, textarea):visible");
   expect(await controls.evaluateAll((all) => all.map((one) => one.outerHTML))).toEqual([]);
   expect(await page.locator(":is(h1, .verdict, .points, .timeline):visible").count()).toBe(4);
+  const step = page.locator(".timeline [data-year]").first();
+  expect(await step.evaluate((one) => getComputedStyle(one, "::after").content)).toMatch(/\(\d{4}\)/);
+  expect(await page.locator(".verdict").evaluate((one) => getComputedStyle(one).printColorAdjust)).toBe("exact");
   expect(await page.locator("h1").evaluate((heading) => getComputedStyle(heading).color)).toBe("rgb(29, 39, 37)");
 });

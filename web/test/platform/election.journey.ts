@@ -97,6 +97,7 @@ it("elects three of five", async () => {
   await voter.sees(/would need 2 of 3 trustees/);
   await vote(voter, ["Amara Diallo", "Chen Wei", "Emil Novak"]);
   expect([voter.taps, voter.fields], "the mail, three ticks and the button").toEqual([5, 0]);
+  await voter.sees("Dana Levi");
   const bodies = sent.filter((one) => /\/ballot(\/preview)?$/.test(one.url()) && one.postData());
   expect(bodies.map((one) => Object.keys(one.postDataJSON()))).toEqual([["encrypted"]]);
   expect(await voter.page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toMatch(
@@ -128,8 +129,10 @@ it("elects three of five", async () => {
 
   await admin.follow(await mailTo(olga.email, /^Result of .*Chen Wei/), "See the result");
   await admin.sees(/Seats filled: 3 of 3\. Weight of blank ballots: 1\./);
+  const wording = admin.page.waitForRequest("**/pdfs");
   const minutes = await download(admin, "Minutes as PDF");
   expect(await readFile(await minutes.path(), "latin1")).toMatch(/^%PDF/);
+  expect((await wording).postData()).toMatch(/"Result opened by","(Petra[^"]* and Ravi|Ravi[^"]* and Petra)/);
   await admin.tap("link", /^Check the result/);
   await admin.tap("button", "Count all votes");
   await admin.sees("Verified: the result follows from the votes in the public log.");

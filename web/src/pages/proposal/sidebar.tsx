@@ -1,8 +1,10 @@
 // The sidebar of a proposal: its timeline, its rules, and buttons to share or stop it.
+
 import type { Schemas } from "../../api/types";
 import { Section } from "../../components/page/page";
 import { CopyButton } from "../../components/text/copy-button";
 import { Time } from "../../components/text/time";
+import { intlFormatter } from "../../i18n/intl-cache";
 import { messages } from "../../i18n/messages";
 import { VoteRules } from "../../rules/vote-rules";
 import type { ProposalContext } from "./proposal-context";
@@ -28,7 +30,9 @@ export function ProposalSidebar({ proposal, context, onChange }: Props) {
         <ol class="timeline">
           {timelineOf(proposal).map(({ name, at, phase }) => (
             <li key={name} class={phase} aria-current={phase === "next" ? "step" : undefined}>
-              <span>{text(`step.${name}`)}</span>
+              <span data-year={context.zone === undefined ? undefined : yearOf(at, context.zone)}>
+                {text(`step.${name}`)}
+              </span>
               <TimelineTime at={at} zone={context.zone} />
             </li>
           ))}
@@ -54,6 +58,11 @@ export function ProposalSidebar({ proposal, context, onChange }: Props) {
       )}
     </aside>
   );
+}
+
+/** For the printed page, because times leave out the current year. */
+function yearOf(at: string, zone: string | null): string {
+  return intlFormatter("DateTimeFormat", { year: "numeric", ...(zone && { timeZone: zone }) }).format(new Date(at));
 }
 
 /** Shows a placeholder until the space's time zone is known. */

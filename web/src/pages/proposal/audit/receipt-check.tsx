@@ -28,7 +28,7 @@ interface Checked {
   receipt: Schemas["Receipt"];
   findings: Findings;
   /** Null if it could not be looked for. */
-  place: "counted" | "replaced" | "logged" | "unlogged" | null;
+  place: "counted" | "replaced" | "outdated" | "logged" | "unlogged" | null;
 }
 
 /** Verifies a receipt, and gives one verdict. It shows the receipt's content only if nothing is wrong. */
@@ -97,11 +97,21 @@ export function ReceiptCheck({ proposal, verifier }: Props) {
 
 async function placeOf(kept: KeptReceipt, verifier: Verifier | null, findings: Findings): Promise<Checked["place"]> {
   if (verifier === null) {
-    return placeInLog(kept, findings);
+    const place = await placeInLog(kept, findings);
+    return place === "logged" && (await isOutdated(kept.receipt)) ? "outdated" : place;
   }
   const { read, findings: ofVote } = await verifier.run();
   findings.require(ofVote.wrong.size === 0, "receipt-vote");
   return read && placeInResult(kept, read, findings);
+}
+
+/** The log does not say whose a ballot is, so until the result only the voter can learn of a later one. */
+async function isOutdated({ proposalId, voterId, revision }: Schemas["Receipt"]): Promise<boolean> {
+  if (account.value?.id !== voterId) {
+    return false;
+  }
+  const { data } = await api.get("/api/v1/proposals/{id}/ballot/status", { path: { id: proposalId } });
+  return (data.ballot?.revision ?? 0) > revision;
 }
 
 function Verdict({ proposal, receipt, findings, place }: Checked & Pick<Props, "proposal">) {

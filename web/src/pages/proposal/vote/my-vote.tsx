@@ -1,4 +1,5 @@
 // The user's part of an open vote: the ballot form, the stored ballot, or why they cannot vote.
+
 import { useEffect, useRef, useState } from "preact/hooks";
 import { NewcomerPrompt } from "../../../account/newcomer-prompt";
 import { forget, useGet } from "../../../api/queries";
@@ -10,10 +11,12 @@ import { Section } from "../../../components/page/page";
 import { SignInLink } from "../../../components/page/sign-in-link";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
+import { isSealed } from "./ballot-spec";
 import { BallotForm } from "./cast/ballot-form";
 import { clearPendingBallot, matchesStoredBallot, type PendingBallot, readPendingBallot } from "./cast/send-ballot";
 import { UnsentBallot } from "./cast/unsent-ballot";
 import { NextVoteLink } from "./next-vote-link";
+import { OptionList } from "./option-list";
 import { StoredBallot } from "./stored-ballot";
 import { useBallotStorageKey, useVoter } from "./voter-context";
 import { VoterWeight } from "./voter-weight";
@@ -33,14 +36,22 @@ export function MyVote(props: Props) {
   const { id } = useVoter();
   return (
     <Section title={text("title")}>
-      <div class="card my-vote">
-        {id === null ? <GuestHint onReady={props.onReady} /> : <VoterBallot key={id} {...props} />}
-      </div>
+      <div class="card my-vote">{id === null ? <GuestHint {...props} /> : <VoterBallot key={id} {...props} />}</div>
     </Section>
   );
 }
 
-function GuestHint({ onReady }: Pick<Props, "onReady">) {
+/** While the count is hidden, only the ballot form would name the options. */
+function SealedOptions({ proposal }: Pick<Props, "proposal">) {
+  return isSealed(proposal) && !["basic", "optimistic"].includes(proposal.system) ? (
+    <div class="stack">
+      <h3>{text("before")}</h3>
+      <OptionList proposal={proposal} />
+    </div>
+  ) : null;
+}
+
+function GuestHint({ proposal, onReady }: Props) {
   useReady(true, onReady);
   return (
     <div class="stack">
@@ -48,6 +59,7 @@ function GuestHint({ onReady }: Pick<Props, "onReady">) {
       <p class="row">
         <SignInLink label={text("sign-in")} />
       </p>
+      <SealedOptions proposal={proposal} />
     </div>
   );
 }
@@ -86,14 +98,17 @@ function VoterBallot({ proposal, onReady, onCast }: Props) {
   }
   if (voter === null || (voter.weight === "0" && ballot === null)) {
     return (
-      <div class="row">
-        <Icon name="people" />
-        {hasOnlyLink && voter === null ? (
-          <span>{text("not-eligible")}</span>
-        ) : (
-          <NoVoteReason proposal={proposal} hasEntry={voter !== null} />
-        )}
-      </div>
+      <>
+        <div class="row">
+          <Icon name="people" />
+          {hasOnlyLink && voter === null ? (
+            <span>{text("not-eligible")}</span>
+          ) : (
+            <NoVoteReason proposal={proposal} hasEntry={voter !== null} />
+          )}
+        </div>
+        <SealedOptions proposal={proposal} />
+      </>
     );
   }
   const finish = (receipt: Schemas["Receipt"], reason: string | null) => {
@@ -122,6 +137,7 @@ function VoterBallot({ proposal, onReady, onCast }: Props) {
         />
       )}
       {cast !== null && !isChanging && !hasOnlyLink && <NewcomerPrompt />}
+      {ballot !== null && !isChanging && <SealedOptions proposal={proposal} />}
     </>
   );
 }

@@ -75,6 +75,9 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
             {text("change")}
           </button>
         )}
+        <a class="button small" href={`/p/${proposal.id}/check`}>
+          {text("receipt.check")}
+        </a>
       </div>
       {onChange && isFinal && <p class="quiet small">{text("final")}</p>}
       <Disclosure title={text("receipt")}>
@@ -84,7 +87,6 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
             <code class="hash">{receipt.ballotHash}</code>
             <p class="row">
               <CopyButton value={receipt.ballotHash} />
-              <a href={`/p/${proposal.id}/check`}>{text("receipt.check")}</a>
             </p>
             <p>{text("save-signed.hint")}</p>
             <p class="row">

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { account } from "../../../api/account/session";
 import { saveFile } from "../../../components/file/save-file";
 import { Icon } from "../../../components/picture/icon";
 import { formatDate } from "../../../i18n/dates";
@@ -27,14 +28,16 @@ export function RecoverySheet({ spaceName, seat, onCode }: Props) {
   const [isKept, setKept] = useState(false);
   const grouped = code.replace(/^(.{5})(.{6})(.{5})/, "$1-$2-$3-");
   const save = () => {
+    const { displayName, handle } = account.value ?? {};
     const lines = [
       text("sheet.title", { space: spaceName }),
-      formatDate(new Date()),
+      `${displayName}, ${formatDate(new Date())}`,
       grouped,
       text("sheet.hint"),
+      text("sheet.when"),
       location.href,
     ];
-    saveFile(new File([`${lines.join("\n\n")}\n`], "trustee-recovery-sheet.txt", { type: "text/plain" }));
+    saveFile(new File([`${lines.join("\n\n")}\n`], `trustee-recovery-sheet-${handle}.txt`, { type: "text/plain" }));
   };
   return isKept ? (
     <div class="stack">
