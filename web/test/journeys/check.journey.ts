@@ -53,7 +53,7 @@ it("finds a signed receipt of a running vote in the log, and refuses a forged or
   await page.getByText("The vote on this receipt is in the public log.").waitFor();
   expect(await page.getByLabel("The file of your receipt").inputValue()).toBe("");
 
-  mine.set(vote.id, { ...mine.get(vote.id), revision: signed.receipt.revision + 1 });
+  mine.set(vote.id, { ...mine.get(vote.id), receipt: undefined, revision: signed.receipt.revision + 1 });
   await check(signed);
   await page.getByText("A later vote in your name has replaced this one.").waitFor();
 });
