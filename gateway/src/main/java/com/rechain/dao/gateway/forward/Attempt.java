@@ -18,7 +18,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt at one instance. Counts towards the instance's limit until it is released. */
@@ -29,7 +28,7 @@ final class Attempt {
     private final long startedAt = System.nanoTime();
     private @Nullable HttpClientRequest upstream;
     private @Nullable RequestBody body;
-    private long deadline;
+    private long slowAt;
     private boolean settled;
     private boolean released;
     private boolean reportedOverload;
@@ -50,8 +49,7 @@ final class Attempt {
 
     void begin() {
         Forwarder forwarder = exchange.forwarder();
-        long most = Math.max(1, exchange.attemptMillis());
-        deadline = startedAt + TimeUnit.MILLISECONDS.toNanos(most);
+        slowAt = startedAt + forwarder.deadlines.attempt().toNanos();
         forwarder.timeouts.started(this);
         RequestOptions options =
                 new RequestOptions()
@@ -66,7 +64,9 @@ final class Attempt {
     }
 
     boolean isLate(long now) {
-        return now - deadline >= 0 || exchange.traffic() == Traffic.UPLOAD && isStuck(now);
+        return exchange.remaining() == 0
+                || now - slowAt >= 0 && exchange.hasAlternative()
+                || exchange.traffic() == Traffic.UPLOAD && isStuck(now);
     }
 
     /** An upload may take minutes as long as it moves. */

@@ -46,7 +46,12 @@ final class AttemptTimeouts {
                 late.add(attempt);
             }
         }
-        late.forEach(Attempt::expire);
+        for (Attempt attempt : late) {
+            // The one before may have spent the last retry.
+            if (attempt.isLate(now)) {
+                attempt.expire();
+            }
+        }
         if (inFlight.isEmpty()) {
             stop();
         }

@@ -136,11 +136,9 @@ final class Exchange {
         handler.writeHeaders(forwarder.headers, call, to, remaining());
     }
 
-    /** How long the next attempt may take: less if another one can follow. */
-    long attemptMillis() {
-        boolean another = call.isRepeatable() && mayRetry() && upstream.instances().size() > 1;
-        long all = remaining();
-        return another ? Math.min(all, forwarder.deadlines.attempt().toMillis()) : all;
+    /** Whether a slow attempt is worth giving up, because another one would follow. */
+    boolean hasAlternative() {
+        return call.isRepeatable() && mayRetry() && upstream.canRetry(tried, traffic, priority);
     }
 
     void responded(Attempt attempt, HttpClientResponse response) {

@@ -31,6 +31,10 @@ public final class RetryBudget {
         }
     }
 
+    boolean isSpent() {
+        return balance.get() < ONE;
+    }
+
     /** Spends one retry; returns false if none is left. */
     public boolean trySpend() {
         return balance.getAndUpdate(now -> now >= ONE ? now - ONE : now) >= ONE;

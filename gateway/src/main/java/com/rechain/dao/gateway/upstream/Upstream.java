@@ -81,6 +81,17 @@ public final class Upstream {
         return anyLeft ? new InstanceChoice.Full() : new InstanceChoice.NoneLeft();
     }
 
+    /** Whether a retry is left, and an instance besides {@code tried} that is likely to answer. */
+    public boolean canRetry(Collection<Instance> tried, Traffic traffic, Priority priority) {
+        return !retries.isSpent()
+                && instances.stream()
+                        .anyMatch(i ->
+                                !tried.contains(i)
+                                        && i.isAllowed()
+                                        && i.readiness() != Readiness.SILENT
+                                        && i.hasCapacity(traffic, priority));
+    }
+
     /** Streams and uploads take long, so they are spread by their own number. */
     private static Instance fewest(List<Instance> from, Traffic traffic) {
         return Collections.min(from, Comparator.comparingInt(i -> i.inFlight(traffic)));

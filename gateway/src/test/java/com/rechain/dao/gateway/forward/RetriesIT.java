@@ -2,11 +2,16 @@ package com.rechain.dao.gateway.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.gateway.support.GatewayUnderTest;
 import com.rechain.dao.gateway.support.RawClient;
+import com.rechain.dao.gateway.support.ScriptedService;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RetriesIT extends TwoInstances {
     @Test
@@ -67,6 +72,19 @@ class RetriesIT extends TwoInstances {
         for (int i = 0; i < 4; i++) {
             assertThat(putWithKey("key", "{}").body()).isEqualTo("PUT key {}");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "10"})
+    void aSlowAttemptIsAwaitedIfNoOtherCanFollow(String retriesLeft) throws Exception {
+        builder.set("deadline.attempt", "PT0.1S").set("resilience.retry.reserve", retriesLeft);
+        start();
+        for (ScriptedService slow : List.of(one, other)) {
+            slow.respondWith(request ->
+                    GatewayUnderTest.VERTX.setTimer(600, _ -> request.response().end("late")));
+        }
+
+        assertThat(putWithKey("key", "{}").body()).isEqualTo("late");
     }
 
     @Test
