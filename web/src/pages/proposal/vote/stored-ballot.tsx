@@ -15,6 +15,7 @@ import { Time, useNow } from "../../../components/text/time";
 import { isEncrypted } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
 import { ballotSpecOf } from "./ballot-spec";
+import { useVoter } from "./voter-context";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
@@ -33,6 +34,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
   const { receipt, reason, choice } = ballot;
   const heading = useRef<HTMLHeadingElement>(null);
   const isFinal = useIsFinal(proposal);
+  const { hasOnlyLink, space } = useVoter();
   useEffect(() => {
     if (isNew) {
       heading.current?.focus();
@@ -75,9 +77,11 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
             {text("change")}
           </button>
         )}
-        <a class="button small" href={`/p/${proposal.id}/check`}>
-          {text("receipt.check")}
-        </a>
+        {(!hasOnlyLink || space?.visibility === "PUBLIC") && (
+          <a class="button small" href={`/p/${proposal.id}/check`}>
+            {text("receipt.check")}
+          </a>
+        )}
       </div>
       {onChange && isFinal && <p class="quiet small">{text("final")}</p>}
       <Disclosure title={text("receipt")}>
