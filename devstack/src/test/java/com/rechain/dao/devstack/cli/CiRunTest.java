@@ -20,7 +20,7 @@ class CiRunTest {
     private static final String PRESENT =
             "mvn setsid ps curl shellcheck nginx postfix promtool amtool npm ssh-agent chromium firefox-esr docker k6 timeout";
     private static final List<String> ALWAYS =
-            List.of("test --strict", "test --strict --integration");
+            List.of("test --strict", "test --strict --integration", "test --strict --web-journeys");
 
     @TempDir Path folder;
     @TempDir Path bin;
@@ -50,10 +50,7 @@ class CiRunTest {
 
     @ParameterizedTest
     @CsvSource({
-        "100, --browser; --containers --sample",
-        "101, --browser; --vitess --sample; --slow",
-        "102, --web-journeys; --compose --jib --sample",
-        "103, --browser; --lab --sample"
+        "120, --pages", "121, --containers --sample", "122, --pages", "123, --vitess --sample", "125, --compose --jib --sample", "127, --lab --sample", "131, --slow"
     })
     void theNumberOfCommitsChoosesTheHeavyStep(int commits, String heavy) throws Exception {
         assertThat(run(commits)).isZero();
@@ -69,10 +66,7 @@ class CiRunTest {
     /** {@code timeout} starts Vitess. */
     @ParameterizedTest
     @CsvSource({
-        "100, docker",
-        "101, timeout",
-        "102, docker",
-        "103, k6",
+        "121, docker", "123, timeout", "125, docker", "127, k6",
         "100, chromium",
         "100, firefox-esr"
     })
@@ -85,7 +79,7 @@ class CiRunTest {
 
     @Test
     void aFailedTestFailsTheRun() throws Exception {
-        script(root.resolve("dao"), "[ \"$3\" != --browser ]");
+        script(root.resolve("dao"), "[ \"$3\" != --pages ]");
 
         assertThat(run(100)).isEqualTo(1);
     }
