@@ -24,6 +24,7 @@ describe("notifications", () => {
   it.each([
     ["has passed its end", { endsAt: "2020-01-01T00:00:00Z" }],
     ["was canceled", { voteOver: true }],
+    ["was opened by other trustees", { kind: "TRUSTEE", variant: "OPEN", voteOver: true }],
   ])("do not ask to vote if the vote %s", async (_, change) => {
     const page = await open("/", { as: "ada" });
     await page.route("**/api/v1/notifications*", async (route) => {

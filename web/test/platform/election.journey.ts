@@ -114,6 +114,7 @@ it("elects three of five", async () => {
   await undecided.follow(await mailTo(petra.email, "Open the result"), "Open the result");
   await undecided.tap("button", "Open the result");
   await undecided.sees("Trustees who have opened it: 1. Needed: 2.");
+  await undecided.sees("Dana Levi");
   await expectAccessible(undecided.page);
 
   const newPhone = await phoneOf();

@@ -32,13 +32,14 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
   const asksToVote = (kind === "VOTE_OPENED" || kind === "VOTE_ENDS_SOON") && endsAt !== null;
   const now = useNow(endsAt ?? shownAt);
   const isOpen = asksToVote && !of.voteOver && now < new Date(endsAt);
+  const isOver = asksToVote ? !isOpen : kind === "TRUSTEE" && of.voteOver;
   return (
     <div class={readAt === null ? "card news unread" : "card news"}>
       <Icon name={ICONS[kind]} />
       <div>
         <h3>
           <a href={linkOf(of)} onClick={onOpen}>
-            <Sentence of={of} isOver={asksToVote && !isOpen} />
+            <Sentence of={of} isOver={isOver} />
           </a>
         </h3>
         {reason && (
@@ -49,7 +50,7 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
         <div class="facts">
           {readAt === null && <span class="new">{text("new")}</span>}
           {spaceName && <bdi>{spaceName}</bdi>}
-          <RelativeTime at={shownAt} />
+          {!isOver && <RelativeTime at={shownAt} />}
           {isOpen && <span>{text.with("until", { when: <RelativeTime at={endsAt} /> })}</span>}
         </div>
       </div>

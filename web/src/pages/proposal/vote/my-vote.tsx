@@ -11,12 +11,11 @@ import { Section } from "../../../components/page/page";
 import { SignInLink } from "../../../components/page/sign-in-link";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
-import { isSealed } from "./ballot-spec";
 import { BallotForm } from "./cast/ballot-form";
 import { clearPendingBallot, matchesStoredBallot, type PendingBallot, readPendingBallot } from "./cast/send-ballot";
 import { UnsentBallot } from "./cast/unsent-ballot";
 import { NextVoteLink } from "./next-vote-link";
-import { OptionList } from "./option-list";
+import { SealedOptions } from "./option-list";
 import { StoredBallot } from "./stored-ballot";
 import { useBallotStorageKey, useVoter } from "./voter-context";
 import { VoterWeight } from "./voter-weight";
@@ -39,16 +38,6 @@ export function MyVote(props: Props) {
       <div class="card my-vote">{id === null ? <GuestHint {...props} /> : <VoterBallot key={id} {...props} />}</div>
     </Section>
   );
-}
-
-/** While the count is hidden, only the ballot form would name the options. */
-function SealedOptions({ proposal }: Pick<Props, "proposal">) {
-  return isSealed(proposal) && !["basic", "optimistic"].includes(proposal.system) ? (
-    <div class="stack">
-      <h3>{text("before")}</h3>
-      <OptionList proposal={proposal} />
-    </div>
-  ) : null;
 }
 
 function GuestHint({ proposal, onReady }: Props) {

@@ -1,6 +1,10 @@
 import type { Schemas } from "../../../api/types";
 import { choiceName } from "../../../i18n/choice-name";
+import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
+import { isSealed } from "./ballot-spec";
+
+const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
 /** The options of a vote, where neither a ballot nor a count shows them. */
 export function OptionList({ proposal: { choices, rules } }: { proposal: Schemas["Proposal"] }) {
@@ -17,4 +21,14 @@ export function OptionList({ proposal: { choices, rules } }: { proposal: Schemas
       ))}
     </ul>
   );
+}
+
+/** While the count is hidden, only the ballot form would name the options. */
+export function SealedOptions({ proposal }: { proposal: Schemas["Proposal"] }) {
+  return (isSealed(proposal) || proposal.rules?.secret) && !["basic", "optimistic"].includes(proposal.system) ? (
+    <div class="stack">
+      <h3>{text("before")}</h3>
+      <OptionList proposal={proposal} />
+    </div>
+  ) : null;
 }

@@ -13,6 +13,7 @@ import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { ResultView } from "../../../results/result-view";
 import { useStore } from "../../../store";
+import { SealedOptions } from "./option-list";
 import { StoredBallot } from "./stored-ballot";
 import { WhoVotedHow } from "./who-voted-how";
 
@@ -45,7 +46,10 @@ export function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
           {data ? (
             <ResultView result={data.result} rules={rules ?? {}} decidedBy={data.decidedBy} scale={proposal} />
           ) : isCounting && rules?.secret ? (
-            <SecretOpening proposal={proposal} />
+            <div class="stack">
+              <SecretOpening proposal={proposal} />
+              <SealedOptions proposal={proposal} />
+            </div>
           ) : isCounting ? (
             <p class="row" role="status">
               <Icon name="clock" />
