@@ -166,8 +166,8 @@ public final class MixedLoad {
         return request.andThen(answer -> {
             if (answer.status() / 100 != 2) {
                 System.out.printf(
-                        "%s a %s was answered %s%n",
-                        Instant.now(), what, answer.head().replace("\r\n", "; "));
+                        "%s a %s was answered %s %s%n",
+                        Instant.now(), what, answer.head().replace("\r\n", "; "), answer.body());
             }
         });
     }

@@ -3,6 +3,7 @@ package com.rechain.dao.gateway.auth;
 import com.rechain.dao.gateway.route.Service;
 import com.rechain.dao.gateway.upstream.Instance;
 import com.rechain.dao.gateway.upstream.Upstreams;
+import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -10,6 +11,9 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
@@ -24,6 +28,7 @@ public final class KeyRefresh {
     private static final Logger LOG = Logger.getLogger(KeyRefresh.class);
     private static final String PATH = "/.well-known/jwks.json";
     private static final int TIMEOUT_MILLIS = 2_000;
+    private static final int MAX_WAIT_MILLIS = 60_000;
 
     private final Vertx vertx;
     private final Upstreams upstreams;
@@ -32,6 +37,7 @@ public final class KeyRefresh {
     private final HttpClient http;
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicLong lastUnknown;
+    private final Set<Instance> refusing = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
     private volatile boolean failing;
 
@@ -51,6 +57,7 @@ public final class KeyRefresh {
     /** Fetches the keys now and then periodically. */
     public void start() {
         keys.onUnknownKey(this::refreshForUnknownKey);
+        vertx.setTimer(MAX_WAIT_MILLIS, _ -> keys.stopWaiting());
         refreshPeriodically();
     }
 
@@ -97,7 +104,20 @@ public final class KeyRefresh {
                 .compose(request -> request.send().compose(KeyRefresh::body))
                 .compose(this::replace)
                 .onSuccess(_ -> failing = false)
-                .onFailure(failure -> warn(asked, failure));
+                .onFailure(failure -> warn(asked, failure))
+                .onFailure(failure -> noteRefusal(asked, failure));
+    }
+
+    /** A slow user-service is worth waiting for. One whose instances all refuse is down. */
+    private void noteRefusal(Instance asked, Throwable failure) {
+        boolean slow =
+                failure instanceof TimeoutException || failure instanceof ConnectTimeoutException;
+        if (keys.awaited() && !slow) {
+            refusing.add(asked);
+            if (refusing.containsAll(upstreams.of(Service.USER).instances())) {
+                keys.stopWaiting();
+            }
+        }
     }
 
     private static Future<String> body(HttpClientResponse response) {

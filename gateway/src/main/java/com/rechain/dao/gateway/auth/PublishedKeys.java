@@ -13,11 +13,21 @@ import org.jspecify.annotations.Nullable;
 /** The keys that verify access tokens, as user-service last published them. Thread-safe. */
 public final class PublishedKeys implements VerificationKeys {
     private volatile Map<String, PublicKey> keys = Map.of();
+    private volatile boolean givenUp;
     private volatile Runnable unknownKey = () -> {};
 
     @Override
     public boolean loaded() {
         return !keys.isEmpty();
+    }
+
+    /** Whether the first keys are missing, but should come soon. */
+    public boolean awaited() {
+        return !loaded() && !givenUp;
+    }
+
+    void stopWaiting() {
+        givenUp = true;
     }
 
     @Override

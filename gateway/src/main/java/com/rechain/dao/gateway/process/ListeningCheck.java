@@ -7,9 +7,10 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Reports the gateway as ready from the end of its warm-up until it begins to drain. The state of
- * the services does not matter: without them the gateway still sends proper errors, and removing
- * all gateways from the load balancer would hide the cause.
+ * Reports the gateway as ready from the end of its warm-up until it begins to drain. It first waits
+ * up to a minute for the keys of access tokens, unless user-service is down. Apart from that, the
+ * state of the services does not matter: without them the gateway still sends proper errors, and
+ * removing all gateways from the load balancer would hide the cause.
  */
 @Readiness
 @ApplicationScoped
@@ -22,8 +23,7 @@ public class ListeningCheck implements HealthCheck {
 
     @Override
     public HealthCheckResponse call() {
-        boolean ready =
-                gateway.port() != 0 && gateway.warmUp().isOver() && !gateway.draining().hasBegun();
-        return HealthCheckResponse.named("listening").status(ready).build();
+
+        return HealthCheckResponse.named("listening").status(gateway.isReady()).build();
     }
 }

@@ -150,6 +150,11 @@ public final class Gateway {
         return warmUp;
     }
 
+    /** Whether load balancers should send it requests. */
+    public boolean isReady() {
+        return port != 0 && warmUp.isOver() && !keys.awaited() && !draining.hasBegun();
+    }
+
     /** Whether access tokens can be checked. */
     public boolean hasKeys() {
         return keys.loaded();

@@ -6,6 +6,7 @@ import com.rechain.dao.gateway.support.GatewayUnderTest;
 import com.rechain.dao.gateway.support.ScriptedService;
 import com.rechain.dao.gateway.support.Tokens;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.jose4j.jws.JsonWebSignature;
@@ -99,6 +100,27 @@ class TokenCheckIT {
                     .isEqualTo(401);
         } finally {
             users.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNewGatewayIsNotReadyUntilItHasKeysOrUserServiceIsDown(boolean keysCome) {
+        ScriptedService users = ScriptedService.responding(200, "inside");
+        users.withholdKeys();
+        try (users;
+                GatewayUnderTest started = GatewayUnderTest.builder().users(users).start()) {
+            started.gateway().warmUp().start(started.uri("/"), Duration.ZERO, () -> {});
+            assertThat(started.gateway().isReady()).isFalse();
+
+            if (keysCome) {
+                users.publish(TRUSTED.jwks());
+            } else {
+                users.stop();
+            }
+
+            Awaitility.await().until(started.gateway()::isReady);
+            assertThat(started.gateway().hasKeys()).isEqualTo(keysCome);
         }
     }
 

@@ -88,6 +88,11 @@ public final class ScriptedService implements AutoCloseable {
         keys = jwks;
     }
 
+    /** Leaves requests for the keys unanswered until {@link #publish}. */
+    public void withholdKeys() {
+        keys = "";
+    }
+
     /** Stops listening and closes all connections. */
     public void stop() {
         await(server.close());
@@ -119,7 +124,9 @@ public final class ScriptedService implements AutoCloseable {
             return;
         }
         if (request.path().equals("/.well-known/jwks.json") && !isForwarded(request)) {
-            request.response().end(keys);
+            if (!keys.isEmpty()) {
+                request.response().end(keys);
+            }
             return;
         }
         Buffer body = Buffer.buffer();
