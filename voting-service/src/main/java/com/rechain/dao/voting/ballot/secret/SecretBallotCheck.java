@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.ballot.secret;
 
+import com.github.benmanes.caffeine.cache.Ticker;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.rules.SecretLimits;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 @Startup
 @ApplicationScoped
 public class SecretBallotCheck {
+    private final FalseProofLimit falseProofs = new FalseProofLimit(Ticker.systemTicker());
     private final ProofPool pool;
     private final Credentials credentials;
     private final Boxes boxes;
@@ -55,7 +57,7 @@ public class SecretBallotCheck {
     public CompletionStage<CheckOutcome> check(SubmittedBallot cast, String text) {
         int answers = (int) SecretLimits.answers(cast.box().rules(), cast.box().choices().size());
         CompletableFuture<CheckOutcome> outcome =
-                pool.enter(cast.voterId(), answers)
+                falseProofs.admits(cast.voterId()) && pool.enter(cast.voterId(), answers)
                         ? CompletableFuture.supplyAsync(() -> examine(cast, text), virtualThreads)
                                 .whenComplete((_, _) -> pool.leave(cast.voterId(), answers))
                         : CompletableFuture.completedFuture(new CheckOutcome.Busy());
@@ -91,11 +93,11 @@ public class SecretBallotCheck {
         Election election = credentials.election(proposalId).orElseThrow();
         return credentials
                 .publicOf(cast.box(), cast.voterId())
-                .map(own -> pool.run(() -> prove(election, own, text)))
+                .map(own -> pool.run(() -> prove(election, cast.voterId(), own, text)))
                 .orElseGet(() -> new CheckOutcome.Refused(new CastOutcome.NotEligible()));
     }
 
-    private static CheckOutcome prove(Election election, String credential, String text) {
+    private CheckOutcome prove(Election election, UUID voterId, String credential, String text) {
         try {
             if (!EncryptedBallot.credentialOf(text).equals(credential)) {
                 return invalid(
@@ -105,6 +107,7 @@ public class SecretBallotCheck {
             EncryptedBallot.check(election, text);
             return new CheckOutcome.Valid();
         } catch (BrokenException e) {
+            falseProofs.note(voterId);
             return invalid("proof", "The encrypted ballot is not valid: " + e.getMessage() + ".");
         }
     }
