@@ -50,7 +50,13 @@ class CiRunTest {
 
     @ParameterizedTest
     @CsvSource({
-        "120, --pages", "121, --containers --sample", "122, --pages", "123, --vitess --sample", "125, --compose --jib --sample", "127, --lab --sample", "131, --slow"
+        "120, --pages",
+        "121, --containers --sample",
+        "122, --pages",
+        "123, --vitess --sample",
+        "125, --compose --jib --sample",
+        "127, --lab --sample",
+        "131, --slow"
     })
     void theNumberOfCommitsChoosesTheHeavyStep(int commits, String heavy) throws Exception {
         assertThat(run(commits)).isZero();
@@ -66,7 +72,10 @@ class CiRunTest {
     /** {@code timeout} starts Vitess. */
     @ParameterizedTest
     @CsvSource({
-        "121, docker", "123, timeout", "125, docker", "127, k6",
+        "121, docker",
+        "123, timeout",
+        "125, docker",
+        "127, k6",
         "100, chromium",
         "100, firefox-esr"
     })
