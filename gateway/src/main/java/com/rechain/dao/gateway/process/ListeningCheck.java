@@ -23,7 +23,6 @@ public class ListeningCheck implements HealthCheck {
 
     @Override
     public HealthCheckResponse call() {
-
         return HealthCheckResponse.named("listening").status(gateway.isReady()).build();
     }
 }
