@@ -1,8 +1,9 @@
 // Encrypts and checks ballots.
 import { sha256Hex } from "../audit/sha256";
 import type { Choice } from "../count/model";
-import { ensure, mod, ofBase, plus, read, times, write } from "./curve";
+import { BASE, ensure, mod, ofBase, plus, read, timesFew, write } from "./curve";
 import { type Election, type Question, readElection, type SecretVote, sizeOf, ticksOf } from "./election";
+import { Masks } from "./masks";
 import {
   addUp,
   type Ciphertext,
@@ -13,7 +14,6 @@ import {
   fingerprint,
   type Proof,
   prove,
-  randomScalar,
   readCiphertext,
   sign,
   type WrittenCiphertext,
@@ -33,20 +33,27 @@ export async function prepareEncryption(
   handed: { election: string; credential: string },
 ): Promise<(choice: Choice) => Promise<{ encrypted: string; hash: string }>> {
   const election = await readElection(handed.election, vote);
+  const masks = new Masks(election.key);
+  void masks.prepare(election.questions.reduce((all, question) => all + masksFor(question), 0));
   return async (choice) => {
-    const encrypted = await encrypt(election, handed.credential, ticksOf(election, vote.rules, choice));
+    const encrypted = await encrypt(election, handed.credential, ticksOf(election, vote.rules, choice), masks);
     return { encrypted, hash: await sha256Hex(encrypted) };
   };
 }
 
 /** If the ticks are not allowed, its proofs are false. */
-export async function encrypt(election: Election, credential: string, ticks: readonly number[][]): Promise<string> {
+export async function encrypt(
+  election: Election,
+  credential: string,
+  ticks: readonly number[][],
+  masks = new Masks(election.key),
+): Promise<string> {
   const half = (i: number) => sha256Hex(`derive_credential|${election.uuid}|${i}|${credential}`);
   const secret = mod(BigInt(`0x${await half(0)}${await half(1)}`));
   const signer = write(ofBase(secret));
   const answers: Answer[] = [];
   for (const [i, question] of election.questions.entries()) {
-    answers.push(await encryptAnswer(election, signer, question, ticks[i] ?? []));
+    answers.push(await encryptAnswer(election, signer, question, ticks[i] ?? [], masks));
   }
   const unsigned = { election_uuid: election.uuid, election_hash: election.fingerprint, credential: signer, answers };
   const hash = await fingerprint(JSON.stringify(unsigned));
@@ -58,16 +65,14 @@ async function encryptAnswer(
   signer: string,
   question: Question,
   ticks: readonly number[],
+  masks: Masks,
 ): Promise<Answer> {
-  const openings = ticks.map((tick) => ({ random: randomScalar(), value: BigInt(tick) }));
-  const choices = openings.map(({ random, value }) => ({
-    alpha: ofBase(random),
-    beta: plus(times(election.key, random), ofBase(value)),
-  }));
+  const openings = ticks.map((tick) => ({ ...masks.take(), value: BigInt(tick) }));
+  const choices = openings.map(({ alpha, beta, value }) => ({ alpha, beta: plus(beta, timesFew(BASE, value)) }));
   const proofs: Proof[][] = [];
   // One after the other, so that the page can draw in between.
   for (const statement of statementsOf(election, signer, question, choices)) {
-    proofs.push(await prove(statement, openings, election.key));
+    proofs.push(await prove(statement, openings, masks));
   }
   const [overall_proof = [], blank_proof] = proofs.splice(ticks.length);
   return {
@@ -104,6 +109,11 @@ export async function checkBallot(
     choices.push(own);
   }
   return { credential, choices };
+}
+
+/** One for each ciphertext, and one for each claim of the statements. */
+function masksFor(question: Question): number {
+  return 3 * sizeOf(question) + question.max - question.min + 1 + (question.blank ? 3 : 0);
 }
 
 /** Each ciphertext is 0 or 1; the number of ticks is allowed; a blank answer has no tick. */

@@ -85,6 +85,14 @@ export function times(point: Point, factor: bigint): Point {
   return all;
 }
 
+/** For a factor from -127 to 127, such as a number of ticks. */
+export function timesFew(point: Point, factor: bigint): Point {
+  ensure(factor * factor < 128n * 128n, "too many ticks");
+  // In two's complement, the highest bit counts -128.
+  const bit = (place: bigint) => ((factor >> place) & 1n ? point : ZERO);
+  return [6n, 5n, 4n, 3n, 2n, 1n, 0n].reduce((so, place) => plus(twice(so), bit(place)), minus(ZERO, bit(7n)));
+}
+
 export const ofBase = (factor: bigint): Point => times(BASE, factor);
 
 export const sumOf = (points: readonly Point[]): Point => points.reduce(plus);

@@ -1,6 +1,6 @@
 // ElGamal ciphertexts, Schnorr signatures, and proofs that one of several claims is true: Belenios 3.3.0, section 4.
 import { digest, sha256Hex, toHex } from "../audit/sha256";
-import { ensure, mod, ORDER, ofBase, type Point, plus, read, sumOf, times, write } from "./curve";
+import { ensure, mod, ORDER, ofBase, type Point, plus, read, sumOf, times, timesFew, write } from "./curve";
 
 export interface Proof {
   challenge: string;
@@ -85,27 +85,33 @@ export interface Opening {
   value: bigint;
 }
 
+/** A fresh encryption of zero, for one ciphertext or one step of a proof. A step also takes the random challenge. */
+export interface Mask extends Ciphertext {
+  random: bigint;
+  challenge: bigint;
+  ofChallenge: Point;
+}
+
 const total = (numbers: readonly bigint[]) => numbers.reduce((all, one) => all + one, 0n);
 
 /** The challenge has no part in the commitment of a true claim, so it can be chosen last. */
 export async function prove(
   { context, claims }: Disjunction,
   openings: readonly Opening[],
-  key: Point,
+  masks: { take(): Mask },
 ): Promise<Proof[]> {
   const steps = claims.map(([from, to, value]) => ({
     secret: total(openings.slice(from, to).map(({ random }) => random)),
     error: total(openings.slice(from, to).map((one) => one.value)) - BigInt(value),
-    nonce: randomScalar(),
-    challenge: randomScalar(),
+    ...masks.take(),
   }));
-  const commitments = steps.flatMap(({ nonce, error, challenge }) => [
-    ofBase(nonce),
-    plus(times(key, nonce), ofBase(error * challenge)),
+  const commitments = steps.flatMap(({ alpha, beta, ofChallenge, error }) => [
+    alpha,
+    plus(beta, timesFew(ofChallenge, error)),
   ]);
   const missing = (await hashScalar(context + commitments.map(write))) - total(steps.map((step) => step.challenge));
   const truth = steps.find(({ error }) => error === 0n);
-  return steps.map((step) => answer(mod(step.challenge + (step === truth ? missing : 0n)), step.nonce, step.secret));
+  return steps.map((step) => answer(mod(step.challenge + (step === truth ? missing : 0n)), step.random, step.secret));
 }
 
 export async function checkProved(

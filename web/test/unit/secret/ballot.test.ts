@@ -1,6 +1,6 @@
 // Encrypts ballots and holds a ceremony, for an election that voting-service has made.
 import { readFileSync } from "node:fs";
-import { beforeAll, expect, it } from "vitest";
+import { beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { Archive } from "../../../src/audit/verify/archive";
 import { checkBallot, encrypt, prepareEncryption } from "../../../src/secret/ballot";
 import { ofBase, write } from "../../../src/secret/curve";
@@ -32,6 +32,21 @@ it.each([
   expect(ticksOf(election, vote.rules, choice)).toEqual([ticks]);
   expect((await checkBallot(election, encrypted)).choices[0]).toHaveLength(4);
   expect((await encryptChoice(choice)).encrypted).not.toBe(encrypted);
+});
+
+it("does the costly part while the voter reads, and uses nothing of it twice", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => vi.useRealTimers().restoreAllMocks());
+  const encryptChoice = await prepareEncryption(vote, { election: election.text, credential: CREDENTIAL });
+  await vi.runAllTimersAsync();
+  const draw = vi.spyOn(crypto, "getRandomValues");
+
+  const { encrypted } = await encryptChoice([1, 3]);
+
+  expect(draw, "for the signature").toHaveBeenCalledOnce();
+  expect((await checkBallot(election, encrypted)).choices[0]).toHaveLength(4);
+  const numbers = (encrypted + (await encryptChoice([1, 3])).encrypted).match(/"(alpha|beta|challenge)":"\w+/g);
+  expect(new Set(numbers).size).toBe(numbers.length);
 });
 
 it.each([[[0, 2, 0, 0]], [[0, 1, 1, 1]], [[1, 1, 0, 0]], [[0, 0, 0, 0]]])("refuses the ticks %j", async (ticks) => {

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { ED25519_TORSION_SUBGROUP, ed25519 } from "@noble/curves/ed25519.js";
 import { expect, it } from "vitest";
-import { Broken, minus, ORDER, ofBase, plus, read, times, write } from "../../../src/secret/curve";
+import { Broken, minus, ORDER, ofBase, plus, read, times, timesFew, write } from "../../../src/secret/curve";
 
 const { Point } = ed25519;
 const textOf = (point) => Buffer.from(point.toBytes()).reverse().toString("hex");
@@ -27,6 +27,16 @@ it("multiplies, adds and subtracts as the library does", () => {
       [ofBase(factor), times(ours, other), plus(ours, ofBase(other)), minus(ours, ofBase(other))].map(write),
     ).toEqual([theirs, theirs.multiplyUnsafe(other), theirs.add(theirOther), theirs.subtract(theirOther)].map(textOf));
   });
+});
+
+it("multiplies by every small factor as the library does, and by no other", () => {
+  const point = ofBase(FACTORS[9]);
+  for (let factor = -127n; factor < 128n; factor++) {
+    expect(write(timesFew(point, factor))).toBe(
+      textOf(Point.BASE.multiplyUnsafe((FACTORS[9] * (factor + ORDER)) % ORDER)),
+    );
+  }
+  expect(() => timesFew(point, 128n)).toThrow(Broken);
 });
 
 it("reads exactly the texts that the library finds in the group", () => {
