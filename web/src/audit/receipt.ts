@@ -9,8 +9,10 @@ export interface KeptReceipt {
   receiptSignature?: string | null;
 }
 
-/** Reads a receipt, alone or beside its signature. Returns null if the text is neither. */
-export function parseReceipt(text: string): KeptReceipt | null {
+/** Reads a receipt, alone or beside its signature, also in the UTF-16 of Windows. Returns null if it is neither. */
+export async function readReceipt(saved: Blob): Promise<KeptReceipt | null> {
+  const bytes = new Uint8Array(await saved.arrayBuffer());
+  const text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
   try {
     const file = JSON.parse(text);
     const { receipt, receiptSignature } = "receipt" in file ? file : { receipt: file, receiptSignature: null };

@@ -2,7 +2,7 @@ import { useId, useRef, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
-import { type KeptReceipt, parseReceipt } from "../../../audit/receipt";
+import { type KeptReceipt, readReceipt } from "../../../audit/receipt";
 import { Findings } from "../../../audit/verify/findings";
 import { isGenuine, placeInLog, placeInResult } from "../../../audit/verify/verify-receipt";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
@@ -82,7 +82,7 @@ export function ReceiptCheck({ proposal, verifier }: Props) {
           onChange={({ currentTarget }) => {
             const file = currentTarget.files?.[0];
             if (file) {
-              void check(async () => parseReceipt(await file.text()));
+              void check(() => readReceipt(file));
             }
           }}
         />
