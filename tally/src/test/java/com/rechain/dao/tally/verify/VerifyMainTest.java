@@ -34,7 +34,7 @@ class VerifyMainTest {
                 "a.zip --recipe r | --recipe is not an option",
                 "a.zip --receipt | --receipt needs a value",
                 "a.zip --receipt none.json | There is no file none.json",
-                "a.zip --receipt pom.xml | pom.xml is no receipt",
+                "a.zip --receipt pom.xml | pom.xml is no receipt: The text is not valid JSON (line 1,",
                 "a.zip --checkpoint pom.xml | pom.xml is no checkpoint",
                 "a.zip --witness w | w is no verifier key",
                 "a.zip --log example.org | example.org is no address",

@@ -13,11 +13,14 @@ final class Fields {
     private Fields() {}
 
     static JsonNode json(String text) {
-        if (StrictJson.parse(text) instanceof Parsed.Accepted<JsonNode>(JsonNode json)
-                && json.isObject()) {
-            return json;
-        }
-        throw new IllegalArgumentException("a JSON object is expected");
+        return switch (StrictJson.parse(text)) {
+            case Parsed.Accepted<JsonNode>(JsonNode json) when json.isObject() -> json;
+            case Parsed.Accepted<JsonNode> _ ->
+                    throw new IllegalArgumentException("a JSON object is expected");
+            case Parsed.Refused<JsonNode> refused ->
+                    throw new IllegalArgumentException(
+                            refused.faults().getFirst().message().replaceFirst("\\.$", ""));
+        };
     }
 
     static String text(JsonNode object, String name) {
