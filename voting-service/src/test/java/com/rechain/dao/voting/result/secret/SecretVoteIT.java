@@ -12,6 +12,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.json.Sha256;
@@ -40,8 +41,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +57,7 @@ import org.junit.jupiter.params.provider.CsvSource;
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "voting"))
 @WithTestResource(FakeUserServiceResource.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecretVoteIT {
     FakeUserService users;
     @Inject ArchiveFixture archives;
@@ -161,6 +167,24 @@ class SecretVoteIT {
         put(VoterClient.of(UUID.randomUUID()), proposal, honest).then().statusCode(403);
 
         assertThat(ledger.revisions(proposal.id())).isZero();
+    }
+
+    /** It comes last, because it uses up the checks that all such senders share. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void whoKeepsSendingFalseProofsMustWaitAndOthersNeedNot() {
+        Proposal proposal = votes.open(secret(space, SystemName.BASIC, "{}"));
+        String honest = encrypt(bob, proposal, List.of(1, 0, 0));
+
+        Response refused =
+                Stream.generate(() -> put(ada, proposal, "{"))
+                        .limit(1_000)
+                        .filter(response -> response.statusCode() != 422)
+                        .findFirst()
+                        .orElseThrow();
+
+        refused.then().statusCode(429).header("Retry-After", notNullValue());
+        put(bob, proposal, honest).then().statusCode(201);
     }
 
     @Test
