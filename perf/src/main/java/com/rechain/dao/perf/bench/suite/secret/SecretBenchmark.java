@@ -28,6 +28,8 @@ public final class SecretBenchmark implements Benchmark {
     private static final Target ALONE = Target.of("p99 of open votes", "ms");
     private static final Target FLOODED =
             Target.of("p99 of open votes in a flood of false proofs", "ms");
+    private static final Target BESIDE =
+            Target.of("p99 of open votes in a flood of secret votes", "ms");
     private static final Target CLOSING = Target.of("from the close to the result", "s");
     private static final Target VERIFIED = Target.of("ballots verified", "/s").ratioAtLeast(2);
     private static final Path TOOL =
@@ -42,10 +44,11 @@ public final class SecretBenchmark implements Benchmark {
                 "secret",
                 "A secret vote with three answers and 10,000 weighted voters.",
                 "belenios-tool election verify",
-                "Each round casts its part of the ballots, four at a time, and sends 50 open votes a second, alone and next to 150 false ballots. Closing and verifying are measured once.",
+                "Each round casts a third of its part of the ballots, four at a time, and sends 50 open votes a second, alone, next to 150 false ballots, and next to the rest of that part. Closing and verifying are measured once.",
                 VOTES,
                 ALONE,
                 FLOODED,
+                BESIDE,
                 CLOSING,
                 VERIFIED);
     }
@@ -70,7 +73,9 @@ public final class SecretBenchmark implements Benchmark {
         trial.warmUp(gateway, OPEN_RATE * 4, LOAD_TIME, open::next);
         trial.warmUp(gateway, FLOOD_RATE, LOAD_TIME, falseProofs);
         trial.rounds(round -> {
-            trial.figures().add(VOTES, election.cast(part.apply(round)));
+            List<BenchElection.Voter> voters = part.apply(round);
+            int third = voters.size() / 3;
+            trial.figures().add(VOTES, election.cast(voters.subList(0, third)));
             openVotes(trial, ALONE, gateway, open);
             CompletableFuture<MeasuredLoad> flood =
                     CompletableFuture.supplyAsync(() ->
@@ -78,6 +83,11 @@ public final class SecretBenchmark implements Benchmark {
                                     "false proofs", gateway, FLOOD_RATE, LOAD_TIME, falseProofs));
             openVotes(trial, FLOODED, gateway, open);
             flood.join();
+            CompletableFuture<Double> rest =
+                    CompletableFuture.supplyAsync(
+                            () -> election.cast(voters.subList(third, voters.size())));
+            openVotes(trial, BESIDE, gateway, open);
+            rest.join();
         });
         trial.figures().add(CLOSING, election.close());
         verify(trial, election.publicData(platform.folder("election")));
