@@ -35,24 +35,26 @@ class ShardRoutes {
     private static final Map<Pattern, String> ACROSS =
             Map.of(
                     Pattern.compile(
-                                    "SELECT proposal_id(, space_id)? FROM (box|electorate) WHERE .*state = .*"),
-                            "schedulers look for what is due; each find is then taken by its key",
+                            "SELECT proposal_id(, space_id)? FROM (box|electorate|secret_election) WHERE .*(state =|due_at <=) .*"),
+                    "schedulers look for what is due; each find is then taken by its key",
                     Pattern.compile("SELECT .* FROM tally_counter \\w+ LEFT JOIN .*"),
-                            "the sweep looks for tallies that were not announced; each is then announced by its key",
+                    "the sweep looks for tallies that were not announced; each is then announced by its key",
                     Pattern.compile("SELECT .* FROM ballot .*WHERE ballot.voter_id = .*"),
-                            "\"my ballots\", a screen that decides nothing",
+                    "\"my ballots\", a screen that decides nothing",
                     Pattern.compile("SELECT .* FROM box FORCE INDEX .*(STRAIGHT_|LEFT )JOIN .*"),
-                            "lists of a person's open votes; an invitee is then admitted by the key of each",
+                    "lists of a person's open votes; an invitee is then admitted by the key of each",
+                    Pattern.compile("SELECT .* FROM log_queue ORDER BY .*"),
+                    "the one log takes the entries of all shards; they are deleted shard by shard",
                     Pattern.compile("INSERT .*INTO voter_space .*"),
-                            "only narrows the search for pending votes; committed by each shard for itself",
+                    "only narrows the search for pending votes; committed by each shard for itself",
                     Pattern.compile(
-                                    "SELECT .* FROM (box STRAIGHT_JOIN electorate|tally_counter counter|result|ballot FORCE INDEX \\(PRIMARY\\) WHERE voter_id) .*proposal_id IN .*"),
-                            "the summaries of a list; they go to the shards of its votes",
+                            "SELECT .* FROM (box STRAIGHT_JOIN electorate|tally_counter counter|result|ballot FORCE INDEX \\(PRIMARY\\) WHERE voter_id) .*proposal_id IN .*"),
+                    "the summaries of a list; they go to the shards of its votes",
                     Pattern.compile("(UPDATE .*heartbeat SET|SELECT MIN.* FROM heartbeat).*"),
-                            "every shard has a heartbeat, and the oldest counts",
+                    "every shard has a heartbeat, and the oldest counts",
                     Pattern.compile(
-                                    "(DELETE .*FROM|SELECT \\w+ FROM) (inbox|idempotency_key) WHERE \\w+_at.*"),
-                            "the purge, a step at a time and committed by each shard for itself");
+                            "(DELETE .*FROM|SELECT \\w+ FROM) (inbox|idempotency_key) WHERE \\w+_at.*"),
+                    "the purge, a step at a time and committed by each shard for itself");
 
     private static final List<String> VOTE_PATH =
             List.of(
@@ -71,6 +73,8 @@ class ShardRoutes {
                     "INSERT INTO ballot_reweighting",
                     "INSERT INTO tally_counter",
                     "INSERT INTO outbox",
+                    "INSERT INTO log_queue",
+                    "INTO secret_ballot",
                     "INSERT INTO idempotency_key",
                     "FROM tally_counter WHERE .*GROUP BY",
                     "FROM ballot .*GROUP BY choice",
