@@ -43,6 +43,8 @@ public final class Unavailability {
                     "VT14001",
                     "VT14002",
                     "VT14003");
+    // Vitess refuses this with the code of an interrupted statement, but would refuse it again.
+    private static final String ACROSS_SHARDS = "multi-db transaction attempted";
     private static final int DEEPEST = 20;
 
     private Unavailability() {}
@@ -90,6 +92,9 @@ public final class Unavailability {
     private static boolean isUnavailability(SQLException e) {
         String state = e.getSQLState();
         String message = e.getMessage();
+        if (message != null && message.contains(ACROSS_SHARDS)) {
+            return false;
+        }
         return TransientDatabaseError.hasCode(e.getErrorCode())
                 || (state != null && state.startsWith(CONNECTION_EXCEPTION))
                 || (message != null && TRANSIENT_MESSAGES.stream().anyMatch(message::contains));

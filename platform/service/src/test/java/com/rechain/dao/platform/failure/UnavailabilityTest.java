@@ -86,6 +86,15 @@ class UnavailabilityTest {
                 .isTrue();
     }
 
+    @Test
+    void aTransactionAcrossShardsIsNoTemporaryFailure() {
+        assertThat(
+                        Unavailability.isCauseOf(
+                                new SQLException(
+                                        "multi-db transaction attempted: [target]", "70100", 1317)))
+                .isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
