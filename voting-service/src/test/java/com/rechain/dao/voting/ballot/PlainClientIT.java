@@ -18,6 +18,7 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Voters who send only their access token can read their ballots at once, even if the replica lags.
@@ -28,6 +29,10 @@ import org.junit.jupiter.api.Test;
         initArgs = @ResourceArg(name = "schema", value = "voting"))
 @WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
+@DisabledIfSystemProperty(
+        named = "dao.backing",
+        matches = "vitess",
+        disabledReason = "vtgate cannot pause a replica")
 class PlainClientIT {
     BackingServices backing;
     FakeUserService users;

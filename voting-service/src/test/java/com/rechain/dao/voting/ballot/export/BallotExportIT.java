@@ -48,7 +48,8 @@ class BallotExportIT {
     private static final String MORE_VOTERS =
             " JOIN %1$s a JOIN %1$s b JOIN %1$s c JOIN (SELECT 0 AS n UNION SELECT 1 UNION SELECT 2) d WHERE one.proposal_id = ?"
                     .formatted(DIGITS);
-    private static final String VOTER = "UNHEX(MD5(CONCAT_WS('-', a.n, b.n, c.n, d.n)))";
+    private static final String VOTER =
+            "UNHEX(LEFT(SHA2(CONCAT_WS('-', a.n, b.n, c.n, d.n), 256), 32))";
 
     FakeUserService users;
 

@@ -166,10 +166,11 @@ class TamperingIT {
         List<Long> positions =
                 primary.call(connection ->
                         Sql.of(
-                                        "SELECT position FROM log_entry WHERE proposal_id = ? ORDER BY position")
+                                        "SELECT position FROM log_entry WHERE lane = 0 AND proposal_id = ? ORDER BY position")
                                 .with(proposal.id())
                                 .list(connection, row -> row.getLong(1)));
-        String move = "UPDATE log_entry SET position = %d WHERE $VOTE AND position = %d";
+        String move =
+                "UPDATE log_entry SET position = %d WHERE lane = 0 AND $VOTE AND position = %d";
         String swap =
                 String.join(
                         "; ",
