@@ -27,9 +27,11 @@ import org.junit.jupiter.api.Test;
  */
 class ShardRoutes {
     private static final Path REPORT = Path.of("target", "vitess-routes.md");
+
+    /** Not those of Flyway, nor the search of tests for erased names. */
     private static final Pattern OURS =
             Pattern.compile(
-                    "(?i)(SELECT|INSERT|UPDATE|DELETE)\\b(?!.*(flyway|information_schema|performance_schema|_lock\\()).*");
+                    "(?i)(SELECT|INSERT|UPDATE|DELETE)\\b(?!.*(flyway|information_schema|performance_schema|` WHERE LOCATE|_lock\\()).*");
 
     /** The statements that may use all shards, and why. None of them is part of a transaction. */
     private static final Map<Pattern, String> ACROSS =
@@ -45,6 +47,8 @@ class ShardRoutes {
                     "lists of a person's open votes; an invitee is then admitted by the key of each",
                     Pattern.compile("SELECT .* FROM log_queue ORDER BY .*"),
                     "the one log takes the entries of all shards; they are deleted shard by shard",
+                    Pattern.compile("SELECT .* FROM trustee .*WHERE trustee.user_id = .*"),
+                    "the download of a person's data",
                     Pattern.compile("INSERT .*INTO voter_space .*"),
                     "only narrows the search for pending votes; committed by each shard for itself",
                     Pattern.compile(

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.support;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.test.statement.StatementLog;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
@@ -137,7 +138,11 @@ public class Ledger {
         primary.transact(connection -> {
             try (PreparedStatement update = connection.prepareStatement(sql)) {
                 Columns.set(update, 1, proposalId);
+                // It is no statement of the service, so ShardRoutes must not run it again.
+                System.setProperty(StatementLog.PAUSED, "true");
                 return update.executeUpdate();
+            } finally {
+                System.clearProperty(StatementLog.PAUSED);
             }
         });
     }
