@@ -102,6 +102,7 @@ public class BallotService {
                     CompletableFuture.completedStage(new Invalid(broken));
             case BallotCheck.Valid(Choice choice) -> {
                 SubmittedBallot cast = cast(box, voterId, choice, request.reason(), key);
+                secrets.noteOpenBallot();
                 yield write(byLink ? cast.withLink() : cast);
             }
         };

@@ -1,8 +1,12 @@
 package com.rechain.dao.voting.ballot.secret;
 
+import com.github.benmanes.caffeine.cache.Ticker;
 import com.rechain.dao.voting.secret.SecretBallotConfig;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -20,9 +25,12 @@ import java.util.function.Supplier;
 class ProofPool {
     private final ExecutorService threads;
     private final Semaphore backlog;
+    private final Counter paused;
+    private final CheckerPace pace = new CheckerPace(Ticker.systemTicker());
     private final Set<UUID> voters = ConcurrentHashMap.newKeySet();
 
-    ProofPool(SecretBallotConfig config) {
+    ProofPool(SecretBallotConfig config, MeterRegistry metrics) {
+        paused = metrics.counter("dao.secret.checkers.paused.seconds");
         int checkers =
                 Math.max(
                         1,
@@ -50,9 +58,24 @@ class ProofPool {
         voters.remove(voterId);
     }
 
-    /** Waits for the result. */
-    <T> T run(Supplier<T> check) {
-        return CompletableFuture.supplyAsync(check, threads).join();
+    void noteOpenBallot() {
+        pace.noteOpenBallot();
+    }
+
+    /** Waits for the result, but not for the pause after it. */
+    <T> T run(Duration untilEnd, Supplier<T> check) {
+        pace.noteSecretBallot(untilEnd);
+        return CompletableFuture.supplyAsync(
+                        check, task -> threads.execute(() -> runAndPause(task)))
+                .join();
+    }
+
+    private void runAndPause(Runnable task) {
+        long began = System.nanoTime();
+        task.run();
+        long pause = pace.pauseNanosAfter(System.nanoTime() - began);
+        paused.increment(pause / 1e9);
+        LockSupport.parkNanos(pause);
     }
 
     @PreDestroy

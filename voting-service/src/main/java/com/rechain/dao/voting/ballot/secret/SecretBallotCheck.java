@@ -18,6 +18,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Startup;
 import io.quarkus.virtual.threads.VirtualThreads;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -51,6 +52,11 @@ public class SecretBallotCheck {
         this.virtualThreads = virtualThreads;
         this.metrics = metrics;
         Stream.of(CheckOutcome.class.getPermittedSubclasses()).forEach(this::counter);
+    }
+
+    /** Makes the checkers leave the processors to open ballots for a moment. */
+    public void noteOpenBallot() {
+        pool.noteOpenBallot();
     }
 
     /** Never blocks. */
@@ -91,9 +97,10 @@ public class SecretBallotCheck {
                             status.nameAt(cast.receivedAt()), status.startsAt(), status.endsAt()));
         }
         Election election = credentials.election(proposalId).orElseThrow();
+        Duration untilEnd = Duration.between(cast.receivedAt(), status.endsAt());
         return credentials
                 .publicOf(cast.box(), cast.voterId())
-                .map(own -> pool.run(() -> prove(election, cast.voterId(), own, text)))
+                .map(own -> pool.run(untilEnd, () -> prove(election, cast.voterId(), own, text)))
                 .orElseGet(() -> new CheckOutcome.Refused(new CastOutcome.NotEligible()));
     }
 

@@ -3,12 +3,13 @@ package com.rechain.dao.voting.ballot.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.voting.secret.SecretSettings;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ProofPoolTest {
-    private final ProofPool pool = new ProofPool(SecretSettings.of());
+    private final ProofPool pool = new ProofPool(SecretSettings.of(), new SimpleMeterRegistry());
     private final UUID ada = UUID.randomUUID();
     private final UUID bob = UUID.randomUUID();
 

@@ -31,6 +31,8 @@ import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -65,6 +67,7 @@ class SecretVoteIT {
     @Inject Votes votes;
     @Inject Ledger ledger;
     @Inject Primary primary;
+    @Inject MeterRegistry metrics;
 
     private FakeSpace space;
     private VoterClient ada;
@@ -185,6 +188,20 @@ class SecretVoteIT {
 
         refused.then().statusCode(429).header("Retry-After", notNullValue());
         put(bob, proposal, honest).then().statusCode(201);
+    }
+
+    @Test
+    void theCheckersPauseForOpenBallots() {
+        Proposal proposal = votes.open(secret(space, SystemName.BASIC, "{}"));
+        Proposal open = votes.open(Proposal.running(space.id()));
+        Counter paused = metrics.counter("dao.secret.checkers.paused.seconds");
+        double before = paused.count();
+
+        Votes.await(() -> {
+            ada.cast(open, 1);
+            cast(bob, proposal, "1");
+            return paused.count() > before;
+        });
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
@@ -77,19 +78,23 @@ record BenchElection(PlatformDatabases stores, UUID id, List<Voter> voters) {
     }
 
     /** Casts their ballots, four at a time. Returns how many were stored in a second. */
-    double cast(List<Voter> some) {
+    double cast(List<Voter> some, LongAdder stored) {
         long began = System.nanoTime();
         ApiClient anonymous = stores.anonymous().trying(5);
         Space.inParallel(
                 some.stream()
                         .<Callable<Reply>>map(one ->
-                                () ->
-                                        anonymous
-                                                .as(one.token)
-                                                .put(
-                                                        path("/ballot"),
-                                                        Map.of("encrypted", one.ballot))
-                                                .orFail())
+                                () -> {
+                                    Reply reply =
+                                            anonymous
+                                                    .as(one.token)
+                                                    .put(
+                                                            path("/ballot"),
+                                                            Map.of("encrypted", one.ballot))
+                                                    .orFail();
+                                    stored.increment();
+                                    return reply;
+                                })
                         .toList());
         return some.size() * 1e9 / (System.nanoTime() - began);
     }

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 
@@ -30,6 +31,7 @@ public final class SecretBenchmark implements Benchmark {
             Target.of("p99 of open votes in a flood of false proofs", "ms");
     private static final Target BESIDE =
             Target.of("p99 of open votes in a flood of secret votes", "ms");
+    private static final Target YIELDING = Target.of("secret votes beside open votes", "/s");
     private static final Target CLOSING = Target.of("from the close to the result", "s");
     private static final Target VERIFIED = Target.of("ballots verified", "/s").ratioAtLeast(2);
     private static final Path TOOL =
@@ -49,6 +51,7 @@ public final class SecretBenchmark implements Benchmark {
                 ALONE,
                 FLOODED,
                 BESIDE,
+                YIELDING,
                 CLOSING,
                 VERIFIED);
     }
@@ -69,13 +72,13 @@ public final class SecretBenchmark implements Benchmark {
                                         n * BenchElection.VOTERS / (trial.roundCount() + 1),
                                         (n + 1) * BenchElection.VOTERS / (trial.roundCount() + 1));
         URI gateway = platform.gateway();
-        election.cast(part.apply(0));
+        election.cast(part.apply(0), new LongAdder());
         trial.warmUp(gateway, OPEN_RATE * 4, LOAD_TIME, open::next);
         trial.warmUp(gateway, FLOOD_RATE, LOAD_TIME, falseProofs);
         trial.rounds(round -> {
             List<BenchElection.Voter> voters = part.apply(round);
             int third = voters.size() / 3;
-            trial.figures().add(VOTES, election.cast(voters.subList(0, third)));
+            trial.figures().add(VOTES, election.cast(voters.subList(0, third), new LongAdder()));
             openVotes(trial, ALONE, gateway, open);
             CompletableFuture<MeasuredLoad> flood =
                     CompletableFuture.supplyAsync(() ->
@@ -83,10 +86,13 @@ public final class SecretBenchmark implements Benchmark {
                                     "false proofs", gateway, FLOOD_RATE, LOAD_TIME, falseProofs));
             openVotes(trial, FLOODED, gateway, open);
             flood.join();
+            LongAdder stored = new LongAdder();
+            long began = System.nanoTime();
             CompletableFuture<Double> rest =
                     CompletableFuture.supplyAsync(
-                            () -> election.cast(voters.subList(third, voters.size())));
+                            () -> election.cast(voters.subList(third, voters.size()), stored));
             openVotes(trial, BESIDE, gateway, open);
+            trial.figures().add(YIELDING, stored.sum() * 1e9 / (System.nanoTime() - began));
             rest.join();
         });
         trial.figures().add(CLOSING, election.close());
