@@ -51,7 +51,8 @@ final class PdfMarkup {
         return switch (block.type()) {
             case CHAPTER -> add(body, "h2", block.textOrNone());
             case HEADING -> add(body, "h3", block.textOrNone());
-            case PARAGRAPH, EMPHASIS -> add(body, "p", block.textOrNone());
+            case PARAGRAPH -> paragraph(body, block.textOrNone());
+            case EMPHASIS -> add(body, "p", block.textOrNone());
             case LIST -> {
                 Element list = add(body, "ul");
                 rows.forEach(row -> add(list, "li", String.join(" ", row)));
@@ -70,6 +71,26 @@ final class PdfMarkup {
                 rows.forEach(row -> add(lines, "p", String.join(" ", row)));
                 yield lines;
             }
+        };
+    }
+
+    /** A quoted text may be in another script than the document. Most of its letters decide. */
+    private Element paragraph(Element body, String text) {
+        Element paragraph = add(body, "p", text);
+        int rightward = text.codePoints().map(PdfMarkup::direction).sum();
+        if (rightward != 0) {
+            paragraph.setAttribute("dir", rightward > 0 ? "ltr" : "rtl");
+        }
+        return paragraph;
+    }
+
+    private static int direction(int letter) {
+        return switch (Character.getDirectionality(letter)) {
+            case Character.DIRECTIONALITY_LEFT_TO_RIGHT -> 1;
+            case Character.DIRECTIONALITY_RIGHT_TO_LEFT,
+                    Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC ->
+                    -1;
+            default -> 0;
         };
     }
 

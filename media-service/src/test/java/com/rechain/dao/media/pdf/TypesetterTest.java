@@ -83,19 +83,11 @@ class TypesetterTest {
 
     @Test
     void arabicIsJoinedAndBeginsAtTheRight() throws Exception {
-        List<TextPosition> letters = new ArrayList<>();
-        try (PDDocument pdf = typeset("ar", text(Type.PARAGRAPH, "نَعَم 125"))) {
-            new PDFTextStripper() {
-                @Override
-                protected void processTextPosition(TextPosition letter) {
-                    letters.add(letter);
-                }
-            }.getText(pdf);
-        }
+        List<TextPosition> letters = lettersFromTheLeft("ar", "نَعَم 125");
 
         letters.removeIf(letter ->
                 !letter.getUnicode().matches("[125\\uFE70-\\uFEFF]") || letter.getY() > 400);
-        letters.sort(Comparator.comparingDouble(TextPosition::getX));
+
         // From the left: the number, then the final, the medial and the initial form.
         assertThat(String.join("", letters.stream().map(TextPosition::getUnicode).toList()))
                 .isEqualTo("125\uFEE2\uFECC\uFEE7");
@@ -114,6 +106,31 @@ class TypesetterTest {
 
             assertThat(fromTheLeft.getText(pdf)).contains("second first");
         }
+    }
+
+    @Test
+    void aParagraphInAnotherScriptEndsOnItsOwnSide() throws Exception {
+        assertThat(lettersFromTheLeft("ar", "OK!"))
+                .map(TextPosition::getUnicode)
+                .containsSubsequence("O", "K", "!");
+        assertThat(lettersFromTheLeft("en", "نعم!"))
+                .map(TextPosition::getUnicode)
+                .containsSubsequence("!", "\uFEE2", "\uFEE7");
+    }
+
+    private static List<TextPosition> lettersFromTheLeft(String language, String paragraph)
+            throws Exception {
+        List<TextPosition> letters = new ArrayList<>();
+        try (PDDocument pdf = typeset(language, text(Type.PARAGRAPH, paragraph))) {
+            new PDFTextStripper() {
+                @Override
+                protected void processTextPosition(TextPosition letter) {
+                    letters.add(letter);
+                }
+            }.getText(pdf);
+        }
+        letters.sort(Comparator.comparingDouble(TextPosition::getX));
+        return letters;
     }
 
     private static Block text(Type type, String text) {
