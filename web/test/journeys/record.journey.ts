@@ -91,4 +91,6 @@ it("prints a proposal in light colours, without what can only be pressed", async
   expect(await step.evaluate((one) => getComputedStyle(one, "::after").content)).toMatch(/\(\d{4}\)/);
   expect(await page.locator(".verdict").evaluate((one) => getComputedStyle(one).printColorAdjust)).toBe("exact");
   expect(await page.locator("h1").evaluate((heading) => getComputedStyle(heading).color)).toBe("rgb(29, 39, 37)");
+  const rules = page.getByRole("heading", { name: "How it is decided" });
+  expect(await rules.evaluate((one) => getComputedStyle(one).breakAfter)).toBe("avoid");
 });
