@@ -102,7 +102,6 @@ public class BallotService {
                     CompletableFuture.completedStage(new Invalid(broken));
             case BallotCheck.Valid(Choice choice) -> {
                 SubmittedBallot cast = cast(box, voterId, choice, request.reason(), key);
-                secrets.noteOpenBallot();
                 yield write(byLink ? cast.withLink() : cast);
             }
         };
@@ -129,6 +128,9 @@ public class BallotService {
 
     private SubmitOutcome decided(Box box, CastResponse response) {
         if (response.outcome() instanceof Accepted || response.outcome() instanceof Replaced) {
+            if (!box.rules().isSecret()) {
+                secrets.noteOpenBallot();
+            }
             announcer.tallyChanged(box.proposalId());
             // A hidden tally has no streams.
             if (!box.hidesUntilClose()) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Lets open ballots go first. If one has arrived, a checker pauses after its check for three times
+ * Lets open ballots go first. If one was stored, a checker pauses after its check for three times
  * as long as that took. So few open ballots cost the checkers little, and many leave them a quarter
  * of their time.
  */
@@ -31,7 +31,7 @@ final class CheckerPace {
         }
     }
 
-    /** No pause may make a ballot miss the end of its vote. */
+    /** A ballot that has its place in the backlog must be checked before its box is locked. */
     void noteSecretBallot(Duration untilEnd) {
         if (untilEnd.compareTo(LAST_MINUTE) <= 0) {
             hurryUntil = clock.read() + HURRY.toNanos();

@@ -191,14 +191,23 @@ class SecretVoteIT {
     }
 
     @Test
-    void theCheckersPauseForOpenBallots() {
+    void theCheckersPauseOnlyForOpenBallotsThatAreStored() {
         Proposal proposal = votes.open(secret(space, SystemName.BASIC, "{}"));
         Proposal open = votes.open(Proposal.running(space.id()));
         Counter paused = metrics.counter("dao.secret.checkers.paused.seconds");
+        // This takes the pause that an earlier test may have left.
+        cast(bob, proposal, "1");
+        cast(bob, proposal, "1");
         double before = paused.count();
+
+        VoterClient.of(UUID.randomUUID()).cast(open, 1).then().statusCode(403);
+        cast(bob, proposal, "1");
+        cast(bob, proposal, "1");
+        assertThat(paused.count()).isEqualTo(before);
 
         Votes.await(() -> {
             ada.cast(open, 1);
+            ada.cast(open, 2);
             cast(bob, proposal, "1");
             return paused.count() > before;
         });
