@@ -28,8 +28,8 @@ public final class BallotRequests {
         long n = sent++;
         SignedIn voter = members.get((int) (n % members.size()));
         UUID proposal = proposals.get((int) (n / members.size() % proposals.size()));
-        long round = n / ((long) members.size() * proposals.size());
-        String choice = "{\"choice\":" + (1 + (n + round) % 3) + "}";
+        long pairs = (long) members.size() * proposals.size();
+        String choice = "{\"choice\":" + (1 + (n % pairs + n / pairs) % 3) + "}";
         return PlannedRequest.put(
                 "/api/v1/proposals/" + proposal + "/ballot", voter.accessToken(), choice);
     }
