@@ -11,6 +11,7 @@ import com.rechain.dao.user.identity.credential.CredentialService;
 import com.rechain.dao.user.identity.password.Argon2Parameters;
 import com.rechain.dao.user.identity.password.HashPool;
 import com.rechain.dao.user.identity.password.HashPoolFullException;
+import com.rechain.dao.user.identity.password.PasswordConfig;
 import com.rechain.dao.user.identity.password.PasswordHash;
 import com.rechain.dao.user.support.Person;
 import io.agroal.api.AgroalDataSource;
@@ -30,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.junit.jupiter.api.Test;
@@ -46,6 +46,7 @@ class SignInLoadIT {
     BackingServices backing;
 
     @Inject HashPool pool;
+    @Inject PasswordConfig config;
     @Inject SharedAttempts attempts;
     @Inject MeterRegistry metrics;
     @Inject CredentialService credentials;
@@ -153,12 +154,7 @@ class SignInLoadIT {
         Person ada = Person.create();
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
                 Flood flood = new Flood()) {
-            List<CompletableFuture<Void>> occupied = new ArrayList<>();
-            occupy(
-                    callers,
-                    flood,
-                    occupied,
-                    () -> queued() > 0 && running() + queued() == occupied.size());
+            List<CompletableFuture<Void>> occupied = occupy(callers, flood, 1);
             double before = queued();
             CompletableFuture<Response> signIn =
                     CompletableFuture.supplyAsync(
@@ -223,35 +219,25 @@ class SignInLoadIT {
 
     /** Fills the pool and its queue until {@code flood} is over. */
     private List<CompletableFuture<Void>> fill(ExecutorService callers, Flood flood) {
-        List<CompletableFuture<Void>> occupied = new ArrayList<>();
-        occupy(
-                callers,
-                flood,
-                occupied,
-                () -> occupied.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
-        // The last ones may not have reached the pool yet.
-        Awaitility.await()
-                .until(() ->
-                        running() + queued()
-                                == occupied.stream().filter(each -> !each.isDone()).count());
-        occupied.removeIf(CompletableFuture::isCompletedExceptionally);
+        List<CompletableFuture<Void>> occupied = occupy(callers, flood, config.queue());
         assertThatThrownBy(() -> pool.run(() -> "one more"))
                 .isInstanceOf(HashPoolFullException.class);
         return occupied;
     }
 
-    private void occupy(
-            ExecutorService callers,
-            Flood flood,
-            List<CompletableFuture<Void>> occupied,
-            BooleanSupplier enough) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> {
-                    occupied.add(
-                            CompletableFuture.runAsync(() -> pool.run(flood::awaitEnd), callers));
-                    return enough.getAsBoolean();
-                });
+    /** Keeps every thread of the pool busy, and puts {@code waiting} callers into its queue. */
+    private List<CompletableFuture<Void>> occupy(
+            ExecutorService callers, Flood flood, int waiting) {
+        int threads =
+                config.permits()
+                        .orElse(Math.max(1, Runtime.getRuntime().availableProcessors() - 1));
+        List<CompletableFuture<Void>> occupied = new ArrayList<>();
+        while (occupied.size() < threads + waiting) {
+            occupied.add(CompletableFuture.runAsync(() -> pool.run(flood::awaitEnd), callers));
+            int busy = Math.min(threads, occupied.size());
+            Awaitility.await().until(() -> running() == busy && queued() == occupied.size() - busy);
+        }
+        return occupied;
     }
 
     private double queued() {
