@@ -6,6 +6,7 @@ import com.rechain.dao.gateway.forward.connection.DeadlineConfig;
 import com.rechain.dao.gateway.health.HealthConfig;
 import com.rechain.dao.gateway.http.ForwardedConfig;
 import com.rechain.dao.gateway.http.LimitsConfig;
+import com.rechain.dao.gateway.http.LocalPage;
 import com.rechain.dao.gateway.openapi.DocumentPages;
 import com.rechain.dao.gateway.rate.RateLimitsConfig;
 import com.rechain.dao.gateway.server.Gateway;
@@ -48,6 +49,10 @@ public final class GatewayUnderTest implements AutoCloseable {
 
     private static final AtomicInteger PORTS = new AtomicInteger();
 
+    // Loading these takes longer than most tests.
+    private static final Map<String, LocalPage> DOCUMENTS = Map.copyOf(DocumentPages.all());
+    private static final WebApp PLAIN_APP = app(Map.of());
+
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -62,11 +67,17 @@ public final class GatewayUnderTest implements AutoCloseable {
                         config(config),
                         registry,
                         Tracing.off(),
-                        DocumentPages.all(),
-                        WebApp.load(config.getConfigMapping(BrandConfig.class)),
+                        DOCUMENTS,
+                        settings.keySet().stream().anyMatch(name -> name.startsWith("dao.brand."))
+                                ? app(settings)
+                                : PLAIN_APP,
                         redis,
                         tls);
         await(gateway.start(2));
+    }
+
+    private static WebApp app(Map<String, String> settings) {
+        return WebApp.load(Configs.of(settings).getConfigMapping(BrandConfig.class));
     }
 
     public static Builder builder() {
