@@ -134,7 +134,7 @@ public final class Suite {
                                     collector.url() + "/v1/metrics")
                             .withVariable(
                                     service, "DAO_METRICS_OTLP_HEADERS", "api-key=" + METRICS_KEY)
-                            .withVariable(service, "DAO_METRICS_OTLP_EVERY", "PT5S");
+                            .withVariable(service, "DAO_METRICS_OTLP_EVERY", "PT20S");
         }
         return changed;
     }

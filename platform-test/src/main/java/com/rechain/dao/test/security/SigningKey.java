@@ -13,7 +13,8 @@ import java.util.Base64;
 
 /** An RSA key that signs test tokens. */
 public final class SigningKey {
-    private static final String SHARED = "dao.test.signing-key";
+    private static final String TRUSTED = "dao.test.signing-key";
+    private static final String UNTRUSTED = "dao.test.untrusted-key";
     private static final int BITS = 2048;
 
     private final String id;
@@ -24,21 +25,24 @@ public final class SigningKey {
         this.key = key;
     }
 
-    /**
-     * The key that all tests of this JVM trust. Class loaders share it through a system property.
-     */
-    public static synchronized SigningKey trusted() {
-        String encoded = System.getProperty(SHARED);
-        if (encoded == null) {
-            encoded = Base64.getEncoder().encodeToString(generate().getEncoded());
-            System.setProperty(SHARED, encoded);
-        }
-        return new SigningKey("test-key", decode(encoded));
+    /** The key that all tests of this JVM trust. */
+    public static SigningKey trusted() {
+        return new SigningKey("test-key", shared(TRUSTED));
     }
 
-    /** A new key that no service trusts, with the given key id. */
+    /** A key that no service trusts, with the given key id. */
     public static SigningKey untrusted(String id) {
-        return new SigningKey(id, (RSAPrivateCrtKey) generate());
+        return new SigningKey(id, shared(UNTRUSTED));
+    }
+
+    /** Making a key takes seconds. Class loaders share it through a system property. */
+    private static synchronized RSAPrivateCrtKey shared(String property) {
+        String encoded = System.getProperty(property);
+        if (encoded == null) {
+            encoded = Base64.getEncoder().encodeToString(generate().getEncoded());
+            System.setProperty(property, encoded);
+        }
+        return decode(encoded);
     }
 
     public String id() {
