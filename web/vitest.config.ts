@@ -25,6 +25,9 @@ export default defineConfig({
           name: "unit",
           include: ["test/unit/**/*.test.{ts,tsx}"],
           setupFiles: ["test/unit/browser-stubs.ts"],
+          // The default leaves one processor idle, which is half of a small machine.
+          maxWorkers: availableParallelism(),
+          sequence: { groupOrder: 2 },
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },

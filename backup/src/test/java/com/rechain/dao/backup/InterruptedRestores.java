@@ -12,13 +12,17 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** An interrupted restore can be run again. Part of {@link BackupIT}, on its servers. */
 abstract class InterruptedRestores extends RestoreFixture {
     private static final String HISTORY = "small_users.flyway_schema_history";
 
+    // Hundreds of restores, which take minutes beside other lanes.
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     @Test
     void afterACutAtAnyStepTheOldDataAreWholeOrTheNextRestoreEndsRight() throws Exception {
         KafkaTestClient kafka = new KafkaTestClient(servers.settings().kafka());
