@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Counts what the micro-cache does, per route. */
 public final class CacheMetrics {
@@ -18,6 +19,13 @@ public final class CacheMetrics {
     private final Counter purges;
     private final Counter purgesOfAll;
     private final Counter evictions;
+
+    // A meter that is pushed as deltas tells only its last interval, so the totals are kept here.
+    private final LongAdder hitCount = new LongAdder();
+    private final LongAdder missCount = new LongAdder();
+    private final LongAdder loadCount = new LongAdder();
+    private final LongAdder loadNanos = new LongAdder();
+    private final LongAdder evictionCount = new LongAdder();
 
     public CacheMetrics(MeterRegistry registry, Collection<Route> routes) {
         for (Route route : routes) {
@@ -38,6 +46,11 @@ public final class CacheMetrics {
         Counter counter = counters == null ? null : counters.get(result);
         if (counter != null) {
             counter.increment();
+            switch (result) {
+                case HIT, STALE, STAND_IN -> hitCount.increment();
+                case MISS, COLLAPSED, PASS, IMPATIENT -> missCount.increment();
+                case BYPASS -> {}
+            }
         }
     }
 
@@ -46,6 +59,8 @@ public final class CacheMetrics {
         Timer timer = loads.get(route);
         if (timer != null) {
             timer.record(nanos, TimeUnit.NANOSECONDS);
+            loadCount.increment();
+            loadNanos.add(nanos);
         }
     }
 
@@ -59,33 +74,15 @@ public final class CacheMetrics {
 
     public void evicted() {
         evictions.increment();
+        evictionCount.increment();
     }
 
     /** The totals of all routes. */
     public CacheStatistics.Reads reads() {
-        long hits = total(CacheResult.HIT) + total(CacheResult.STALE) + total(CacheResult.STAND_IN);
-        long misses =
-                total(CacheResult.MISS)
-                        + total(CacheResult.COLLAPSED)
-                        + total(CacheResult.PASS)
-                        + total(CacheResult.IMPATIENT);
-        long count = 0;
-        double millis = 0;
-        for (Timer timer : loads.values()) {
-            count += timer.count();
-            millis += timer.totalTime(TimeUnit.MILLISECONDS);
-        }
-        double mean = count == 0 ? 0 : millis / count;
-        return new CacheStatistics.Reads(hits, misses, count, mean, (long) evictions.count());
-    }
-
-    private long total(CacheResult result) {
-        double sum = 0;
-        for (Map<CacheResult, Counter> counters : results.values()) {
-            Counter counter = counters.get(result);
-            sum += counter == null ? 0 : counter.count();
-        }
-        return (long) sum;
+        long count = loadCount.sum();
+        double mean = count == 0 ? 0 : loadNanos.sum() / 1e6 / count;
+        return new CacheStatistics.Reads(
+                hitCount.sum(), missCount.sum(), count, mean, evictionCount.sum());
     }
 
     private static Map<CacheResult, Counter> counters(MeterRegistry registry, String uri) {

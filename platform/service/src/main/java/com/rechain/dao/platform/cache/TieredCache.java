@@ -14,7 +14,6 @@ import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.platform.time.Micros;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -190,9 +189,9 @@ public final class TieredCache<K, V> {
     }
 
     private CacheEntry<V> fromSource(K key, long required) {
-        Timer.Sample sample = Timer.start();
+        long startedAt = System.nanoTime();
         Versioned<Optional<V>> loaded = spec.loader().load(key, required);
-        sample.stop(meters.loads());
+        meters.loaded(startedAt);
         V value = loaded.value().orElse(null);
         int bytes = value == null ? 0 : spec.values().bytes().applyAsInt(value);
         return new CacheEntry<>(loaded.version(), value, bytes);

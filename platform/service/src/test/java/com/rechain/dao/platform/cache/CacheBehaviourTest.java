@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.platform.cache.local.TagInvalidationTimes;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.replica.Versioned;
+import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,18 @@ class CacheBehaviourTest {
         assertThat(1 - (double) loads / READS).isGreaterThan(0.60);
     }
 
+    @Test
+    void theStatisticsAreTotalsWhenMetersCountByInterval() {
+        TieredCache<Integer, Long> cache = cache((long) KEYS * BYTES);
+
+        List.of(1, 1, 1, 1, 2).forEach(cache::get);
+
+        var reads = cache.figures(List.of()).reads();
+        assertThat(List.of(reads.hits(), reads.misses(), reads.loads()))
+                .containsExactly(3L, 2L, 2L);
+        assertThat(reads.meanLoadMillis()).isPositive();
+    }
+
     /**
      * Reads {@code reads} times, with a write after every {@code writeEvery} reads. Returns the
      * number of writes.
@@ -88,7 +102,7 @@ class CacheBehaviourTest {
                 Optional.empty(),
                 stamps,
                 Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
-                new SimpleMeterRegistry());
+                new SimpleMeterRegistry(Map.of("simple.mode", "step")::get, new MockClock()));
     }
 
     private int next() {

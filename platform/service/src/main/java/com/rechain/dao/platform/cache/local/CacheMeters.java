@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.cache.CaffeineCacheMetrics;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The metrics of one cache, labelled with its name. */
 public final class CacheMeters {
@@ -22,6 +23,13 @@ public final class CacheMeters {
     private final Counter remoteHits;
     private final Counter remoteMisses;
     private final Counter warmed;
+
+    // A meter that is pushed as deltas tells only its last interval, so the totals are kept here.
+    private final LongAdder hitCount = new LongAdder();
+    private final LongAdder missCount = new LongAdder();
+    private final LongAdder remoteHitCount = new LongAdder();
+    private final LongAdder loadCount = new LongAdder();
+    private final LongAdder loadNanos = new LongAdder();
 
     public CacheMeters(
             MeterRegistry metrics, String name, LocalTier<?, ?> local, long maximumBytes) {
@@ -43,19 +51,27 @@ public final class CacheMeters {
     }
 
     public void hit(long startedAt) {
+        hitCount.increment();
         hits.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
     }
 
     public void missed(long startedAt) {
+        missCount.increment();
         misses.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
     }
 
     public void remote(boolean found) {
         (found ? remoteHits : remoteMisses).increment();
+        if (found) {
+            remoteHitCount.increment();
+        }
     }
 
-    public Timer loads() {
-        return loads;
+    public void loaded(long startedAt) {
+        long nanos = System.nanoTime() - startedAt;
+        loadCount.increment();
+        loadNanos.add(nanos);
+        loads.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     public void warmed() {
@@ -73,12 +89,13 @@ public final class CacheMeters {
     }
 
     public CacheStatistics.Reads reads() {
+        long loaded = loadCount.sum();
         return new CacheStatistics.Reads(
-                hits.count(),
-                misses.count(),
-                (long) remoteHits.count(),
-                loads.count(),
-                loads.mean(TimeUnit.MILLISECONDS),
+                hitCount.sum(),
+                missCount.sum(),
+                remoteHitCount.sum(),
+                loaded,
+                loaded == 0 ? 0 : loadNanos.sum() / 1e6 / loaded,
                 staleness.max(TimeUnit.MILLISECONDS));
     }
 }
