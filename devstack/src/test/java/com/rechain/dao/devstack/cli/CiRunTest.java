@@ -50,9 +50,9 @@ class CiRunTest {
 
     @ParameterizedTest
     @CsvSource({
-        "120, --pages",
+        "120, --pages --sample",
         "121, --containers --sample",
-        "122, --pages",
+        "122, --pages --sample",
         "123, --vitess --sample",
         "125, --compose --jib --sample",
         "127, --lab --sample",
@@ -84,6 +84,23 @@ class CiRunTest {
 
         assertThat(run(commits)).isNotZero();
         assertThat(folder.resolve("output")).content().endsWith("==> failed\n");
+    }
+
+    @Test
+    void threeTurnsOfThePagesRunAllTheirFiles() throws IOException {
+        String turns =
+                """
+                . ./shell/web
+                git() { echo "$count"; }
+                announce() { :; }
+                run_browser_tests() { echo "$5"; }
+                sample=true
+                for count in 120 122 124; do step_pages; done
+                """;
+        Process shell = new ProcessBuilder("sh", "-c", turns).start();
+
+        assertThat(shell.inputReader().lines())
+                .containsExactly("--shard=1/3", "--shard=2/3", "--shard=3/3");
     }
 
     @Test
