@@ -204,7 +204,7 @@ public final class MicroCache implements PurgeTarget {
                 fetches.compute(
                         request.key(),
                         (_, running) -> running != null && running.join(request) ? running : own);
-        request.call().response().closeHandler(_ -> joined.callerDisconnected());
+        request.call().end().ifCutOff(joined::callerDisconnected);
         if (joined == own) {
             own.start(request.call(), request.forwarder());
         }

@@ -34,8 +34,7 @@ final class EventRelay {
     void start() {
         open.add(this);
         call.response().setWriteQueueMaxSize(MAX_UNSENT);
-        call.response()
-                .closeHandler(_ -> {
+        call.end().ifCutOff(() -> {
                     if (finish()) {
                         attempt.cancel();
                     }
@@ -88,9 +87,7 @@ final class EventRelay {
             boolean callerDisconnected = call.callerDisconnected();
             attempt.interrupted(
                     callerDisconnected ? AttemptResult.ABANDONED : AttemptResult.BROKEN);
-            if (!callerDisconnected) {
-                call.response().reset();
-            }
+            call.end().abort();
         }
     }
 

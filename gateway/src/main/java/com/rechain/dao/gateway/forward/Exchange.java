@@ -63,7 +63,7 @@ final class Exchange {
 
     /** Starts the exchange; it is cancelled if the caller disconnects. */
     void startForCaller() {
-        call.response().closeHandler(_ -> cancel());
+        call.end().ifCutOff(this::cancel);
         start();
     }
 

@@ -77,9 +77,7 @@ public final class ResponseRelay {
         }
         boolean callerDisconnected = call.callerDisconnected();
         attempt.interrupted(callerDisconnected ? AttemptResult.ABANDONED : AttemptResult.BROKEN);
-        if (!callerDisconnected) {
-            call.response().reset();
-        }
+        call.end().abort();
     }
 
     private void finished() {

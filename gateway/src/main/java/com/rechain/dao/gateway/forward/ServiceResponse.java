@@ -39,7 +39,7 @@ public final class ServiceResponse {
             cancel();
             return;
         }
-        call.response().closeHandler(_ -> attempt.cancel());
+        call.end().ifCutOff(attempt::cancel);
         ResponseRelay.start(call, attempt, response, received);
     }
 

@@ -40,7 +40,7 @@ public final class Call {
     private final boolean multiplexed;
     private boolean hasBody;
     private long startedAt = System.nanoTime();
-    private @Nullable Runnable whenOver;
+    private final CallEnd end;
     private boolean secure;
     private boolean closesConnection;
 
@@ -50,6 +50,7 @@ public final class Call {
         this.request = request;
         this.requestId = RequestIds.acceptOrMake(request.getHeader(REQUEST_ID));
         this.step = tracing.isOff() ? TraceStep.NONE : resume(request, tracing);
+        this.end = new CallEnd(request.response(), channel(request).isOpen());
         this.secure = request.isSSL();
         this.multiplexed = request.version() == HttpVersion.HTTP_2;
         this.hasBody = multiplexed ? mayHaveBody(request) : announcesBody(request);
@@ -112,16 +113,9 @@ public final class Call {
         startedAt = System.nanoTime();
     }
 
-    /** Sets what {@link #over} runs. */
-    public void whenOver(Runnable action) {
-        whenOver = action;
-    }
-
-    /** Notes that it has ended, with a response or without. Call it once. */
-    public void over() {
-        if (whenOver != null) {
-            whenOver.run();
-        }
+    /** Its end, with a response or without. */
+    public CallEnd end() {
+        return end;
     }
 
     /** Whether a body follows the headers. */

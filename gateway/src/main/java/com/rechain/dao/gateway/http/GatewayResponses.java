@@ -24,11 +24,11 @@ public final class GatewayResponses {
     /** Sends {@code problem}. If another response has begun, it is aborted instead. */
     public static void problem(Call call, Problem problem) {
         HttpServerResponse response = call.response();
-        if (response.ended() || response.closed()) {
+        if (call.end().isReached()) {
             return;
         }
         if (response.headWritten()) {
-            response.reset();
+            call.end().abort();
             return;
         }
         response.putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);

@@ -115,7 +115,7 @@ public final class RateLimiter {
             turns.leave(account);
             return;
         }
-        call.whenOver(() -> {
+        call.end().always(() -> {
             long millis = turns.pause(account, System.nanoTime() - call.startedAt()) / 1_000_000;
             if (millis == 0) {
                 turns.leave(account);

@@ -72,6 +72,9 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
         Problem refusal = checks.refusal(call);
         Route route = refusal == null ? routes.find(request.uri()) : null;
         track(call, route);
+        if (call.callerDisconnected()) {
+            return;
+        }
         if (refusal != null) {
             GatewayResponses.problem(call, refusal);
         } else if (route == null) {
@@ -120,49 +123,25 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
         if (!stream) {
             draining.started();
         }
-        call.response().endHandler(new Completion(call, route, stream));
-    }
-
-    /** Counts and times a request once it is over, with a response or without. */
-    private final class Completion implements Handler<Void> {
-        private final Call call;
-        private final @Nullable Route route;
-        private final boolean stream;
-        private boolean done;
-
-        Completion(Call call, @Nullable Route route, boolean stream) {
-            this.call = call;
-            this.route = route;
-            this.stream = stream;
-        }
-
-        @Override
-        public void handle(Void end) {
-            if (done) {
-                return;
-            }
-            done = true;
-            call.over();
+        call.end().always(() -> {
             if (!stream) {
                 draining.finished();
             }
-            boolean sent = call.response().ended();
-            int status = sent ? call.response().getStatusCode() : CALLER_DISCONNECTED;
-            long nanos = System.nanoTime() - call.startedAt();
-            HttpMethod method = call.request().method();
-            metrics.responded(template(), method, status, nanos);
-            call.step()
-                    .answered(
-                            PublicRoutes.nameOf(method),
-                            route == null ? null : route.template(),
-                            status);
-        }
+            measure(call, route);
+        });
+    }
 
-        private @Nullable String template() {
-            if (route != null) {
-                return route.template();
-            }
-            return pages.template(call.request());
-        }
+    private void measure(Call call, @Nullable Route route) {
+        int status =
+                call.response().ended() ? call.response().getStatusCode() : CALLER_DISCONNECTED;
+        long nanos = System.nanoTime() - call.startedAt();
+        HttpMethod method = call.request().method();
+        String template = route == null ? null : route.template();
+        metrics.responded(
+                template == null ? pages.template(call.request()) : template,
+                method,
+                status,
+                nanos);
+        call.step().answered(PublicRoutes.nameOf(method), template, status);
     }
 }

@@ -1,5 +1,8 @@
 package com.rechain.dao.gateway.rate;
 
+import com.rechain.dao.gateway.support.RawClient;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static com.rechain.dao.gateway.support.GatewayUnderTest.VERTX;
 import static com.rechain.dao.gateway.support.Tokens.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,6 +81,23 @@ class RateLimiterIT {
             held.forEach(request -> request.response().setStatusCode(201).end());
         }
         assertThat(statuses).filteredOn(status -> status == 201).hasSize(most);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.0", "HTTP/1.1\r\nConnection: close"})
+    void aRequestThatClosesItsConnectionGivesItsTurnBack(String version) throws Exception {
+        GatewayUnderTest gateway = start(builder);
+        String request =
+                "GET /api/v1/users/me %s\r\nHost: a\r\nAuthorization: Bearer %s\r\n\r\n"
+                        .formatted(version, person(ada));
+
+        for (int i = 0; i < 3 * Turns.AT_A_TIME; i++) {
+            try (RawClient client = new RawClient(gateway.port())) {
+                assertThat(client.send(request).readToEnd()).contains(" 201 ").endsWith("stored");
+            }
+        }
+
+        await().until(() -> gateway.gateway().draining().inFlight() == 0);
     }
 
     @Test
