@@ -1,5 +1,9 @@
 package com.rechain.dao.gateway;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -8,6 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.vertx.core.http.HttpServerResponse;
 
 @AnalyzeClasses(
         packages = "com.rechain.dao.gateway",
@@ -36,6 +41,16 @@ class ArchitectureTest {
                     .callMethod("java.util.concurrent.CompletableFuture", "join")
                     .orShould()
                     .callMethod("java.util.concurrent.CompletableFuture", "get");
+
+    @ArchTest
+    static final ArchRule onlyCallEndLearnsFromVertxThatAResponseHasEnded =
+            noClasses()
+                    .that()
+                    .doNotHaveSimpleName("CallEnd")
+                    .should()
+                    .callMethodWhere(
+                            target(owner(type(HttpServerResponse.class)))
+                                    .and(target(nameMatching("(end|bodyEnd|close)Handler"))));
 
     @ArchTest
     static final ArchRule theGatewayKeepsNoData =

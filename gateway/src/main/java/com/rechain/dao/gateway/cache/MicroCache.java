@@ -60,6 +60,7 @@ public final class MicroCache implements PurgeTarget {
                         .build();
         Gauge.builder("dao.gateway.cache.entries", entries, Cache::estimatedSize)
                 .register(registry);
+        Gauge.builder("dao.gateway.cache.fetches", fetches, Map::size).register(registry);
         Gauge.builder("dao.gateway.cache.bytes", this, MicroCache::bytes).register(registry);
         Gauge.builder("dao.gateway.cache.hears", purges, p -> p.areReceived() ? 1 : 0)
                 .register(registry);

@@ -96,6 +96,11 @@ final class Attempt {
         return exchange.forwarder().eventStreams;
     }
 
+    /** The longest pause within its response. */
+    long silenceMillis() {
+        return exchange.forwarder().deadlines.silenceMillis(exchange.traffic());
+    }
+
     /** Whether it is waiting for more of the body from the caller. */
     boolean awaitsCaller() {
         return body != null && body.awaitsCaller();

@@ -12,21 +12,21 @@ final class EventStreams {
     private static final long SOONEST_MILLIS = 500;
     private static final long LATEST_MILLIS = 5_000;
 
-    private final Set<EventRelay> open = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<ResponseRelay> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    void add(EventRelay stream) {
+    void add(ResponseRelay stream) {
         open.add(stream);
     }
 
-    void remove(EventRelay stream) {
+    void remove(ResponseRelay stream) {
         open.remove(stream);
     }
 
     /** Ends all streams. Each caller gets another time to come back, so that they do so in turn. */
     void endAll() {
-        for (EventRelay stream : List.copyOf(open)) {
+        for (ResponseRelay stream : List.copyOf(open)) {
             long pause = ThreadLocalRandom.current().nextLong(SOONEST_MILLIS, LATEST_MILLIS);
-            stream.end(Duration.ofMillis(pause));
+            stream.endEvents(Duration.ofMillis(pause));
         }
     }
 }

@@ -39,7 +39,6 @@ public final class ServiceResponse {
             cancel();
             return;
         }
-        call.end().ifCutOff(attempt::cancel);
         ResponseRelay.start(call, attempt, response, received);
     }
 

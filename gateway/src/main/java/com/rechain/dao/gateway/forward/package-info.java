@@ -9,8 +9,7 @@
  *   <li>A {@link com.rechain.dao.gateway.forward.ResponseHandler} decides what happens with the
  *       {@link com.rechain.dao.gateway.forward.ServiceResponse}: {@link
  *       com.rechain.dao.gateway.forward.ResponseRelay} streams it to the caller, or the cache
- *       stores it. Live events pass through an {@link com.rechain.dao.gateway.forward.EventRelay},
- *       which can end when the gateway stops.
+ *       stores it. A relay of live events can end when the gateway stops.
  *   <li>If no instance has responded, the caller gets one of {@link
  *       com.rechain.dao.gateway.forward.FailureProblems}.
  * </ol>

@@ -50,7 +50,7 @@ public final class Call {
         this.request = request;
         this.requestId = RequestIds.acceptOrMake(request.getHeader(REQUEST_ID));
         this.step = tracing.isOff() ? TraceStep.NONE : resume(request, tracing);
-        this.end = new CallEnd(request.response(), channel(request).isOpen());
+        this.end = new CallEnd(request);
         this.secure = request.isSSL();
         this.multiplexed = request.version() == HttpVersion.HTTP_2;
         this.hasBody = multiplexed ? mayHaveBody(request) : announcesBody(request);
@@ -232,7 +232,7 @@ public final class Call {
 
     // Vert.x cannot mark a request as the last one of its connection, so the mark is on the
     // channel.
-    private static Channel channel(HttpServerRequest request) {
+    static Channel channel(HttpServerRequest request) {
         return ((ConnectionBase) request.connection()).channel();
     }
 

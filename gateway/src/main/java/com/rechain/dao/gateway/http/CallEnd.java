@@ -1,6 +1,9 @@
 package com.rechain.dao.gateway.http;
 
-import io.vertx.core.http.HttpServerResponse;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,19 +16,19 @@ import org.jspecify.annotations.Nullable;
  * sets those handlers and resets a response. Used only on the event loop of the request.
  */
 public final class CallEnd {
-    private final HttpServerResponse response;
+    private static final long HTTP_2_INTERNAL_ERROR = 2;
+
+    private final HttpServerRequest request;
     private final List<Runnable> actions = new ArrayList<>(2);
     private @Nullable Runnable cancellation;
     private boolean reached;
 
-    /**
-     * @param connected false for a pipelined request whose connection has closed while it waited
-     */
-    CallEnd(HttpServerResponse response, boolean connected) {
-        this.response = response;
-        this.reached = !connected;
-        response.bodyEndHandler(_ -> reach());
-        response.closeHandler(_ -> cutOff());
+    CallEnd(HttpServerRequest request) {
+        this.request = request;
+        // The connection of a pipelined request may have closed while it waited.
+        this.reached = !Call.channel(request).isOpen();
+        request.response().bodyEndHandler(_ -> reach());
+        request.response().closeHandler(_ -> cutOff());
     }
 
     /** Runs {@code action} when the request ends, or now if it has. */
@@ -47,10 +50,16 @@ public final class CallEnd {
 
     /** Breaks off a response that has begun, so that the caller cannot take it for complete. */
     public void abort() {
-        if (!reached) {
-            response.reset();
-            cutOff();
+        if (reached) {
+            return;
         }
+        Channel channel = Call.channel(request);
+        if (request.version() == HttpVersion.HTTP_1_0 && channel.isOpen()) {
+            // A normal close would be the end of the body. This makes it a TCP reset.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        }
+        request.response().reset(HTTP_2_INTERNAL_ERROR);
+        cutOff();
     }
 
     boolean isReached() {

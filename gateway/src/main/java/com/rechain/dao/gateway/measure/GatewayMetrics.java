@@ -79,8 +79,9 @@ public final class GatewayMetrics {
         responses.clear();
     }
 
-    /** Adds gauges for open connections and for users with a valid token. */
-    public void watchCallers(IntSupplier connections, IntSupplier users) {
+    /** Adds gauges for open connections, for their requests and for users with a valid token. */
+    public void watchCallers(IntSupplier connections, IntSupplier requests, IntSupplier users) {
+        Gauge.builder("dao.gateway.open.requests", requests::getAsInt).register(registry);
         Gauge.builder("dao.gateway.connections", connections::getAsInt).register(registry);
         Gauge.builder("dao.gateway.users", users::getAsInt).register(registry);
     }

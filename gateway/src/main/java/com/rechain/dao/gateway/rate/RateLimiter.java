@@ -11,6 +11,7 @@ import com.rechain.dao.gateway.route.Route;
 import com.rechain.dao.gateway.route.Traffic;
 import com.rechain.dao.platform.security.VerifiedToken;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
@@ -23,9 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** Counts the requests of each caller, and refuses those beyond a limit. Never blocks. */
 public final class RateLimiter {
     private static final Logger LOG = Logger.getLogger(RateLimiter.class);
+    private static final String TURNS = "dao.gateway.turns";
 
     private final Buckets buckets;
     private final Turns turns;
+    private final long longestWaitMillis;
     private final RequestHeaders headers;
     private final MeterRegistry registry;
     private final StoredBallots ballots = new StoredBallots();
@@ -40,8 +43,11 @@ public final class RateLimiter {
             MeterRegistry registry) {
         this.buckets = buckets;
         this.turns = new Turns(config.factor());
+        this.longestWaitMillis = config.longestWait().toMillis();
         this.headers = headers;
         this.registry = registry;
+        Gauge.builder(TURNS, turns, Turns::running).tag("state", "running").register(registry);
+        Gauge.builder(TURNS, turns, Turns::waiting).tag("state", "waiting").register(registry);
         // A rate needs a first value of 0.
         for (RequestKind kind : RequestKind.values()) {
             for (Scope scope : Scope.values()) {
@@ -82,7 +88,7 @@ public final class RateLimiter {
         } else if (account == null) {
             forward.run();
         } else {
-            inTurn(call, account, forward);
+            inTurn(call, kind, account, forward);
         }
     }
 
@@ -93,11 +99,11 @@ public final class RateLimiter {
         } else if (turns.isFull(voter)) {
             refuseToWait(call, RequestKind.BALLOT_CHANGES);
         } else {
-            inTurn(call, voter, forward);
+            inTurn(call, RequestKind.BALLOT_CHANGES, voter, forward);
         }
     }
 
-    private void inTurn(Call call, UUID account, Runnable forward) {
+    private void inTurn(Call call, RequestKind kind, UUID account, Runnable forward) {
         Context loop = call.vertx().getOrCreateContext();
         Runnable later =
                 () ->
@@ -107,7 +113,19 @@ public final class RateLimiter {
                         });
         if (turns.enter(account, later)) {
             go(call, account, forward);
+            return;
         }
+        long deadline =
+                call.vertx()
+                        .setTimer(
+                                longestWaitMillis,
+                                _ -> {
+                                    if (turns.withdraw(account, later)) {
+                                        refuseToWait(call, kind);
+                                    }
+                                });
+        call.end().always(() -> call.vertx().cancelTimer(deadline));
+        call.end().ifCutOff(() -> turns.withdraw(account, later));
     }
 
     private void go(Call call, UUID account, Runnable forward) {
@@ -115,14 +133,16 @@ public final class RateLimiter {
             turns.leave(account);
             return;
         }
-        call.end().always(() -> {
-            long millis = turns.pause(account, System.nanoTime() - call.startedAt()) / 1_000_000;
-            if (millis == 0) {
-                turns.leave(account);
-            } else {
-                call.vertx().setTimer(millis, _ -> turns.leave(account));
-            }
-        });
+        call.end()
+                .always(() -> {
+                    long millis =
+                            turns.pause(account, System.nanoTime() - call.startedAt()) / 1_000_000;
+                    if (millis == 0) {
+                        turns.leave(account);
+                    } else {
+                        call.vertx().setTimer(millis, _ -> turns.leave(account));
+                    }
+                });
         forward.run();
     }
 
@@ -139,7 +159,7 @@ public final class RateLimiter {
                 call,
                 GatewayProblem.TOO_MANY_REQUESTS
                         .with(
-                                "Too many of your requests are waiting already. Nothing was changed. Send fewer at a time.")
+                                "Too many of your requests are waiting, or they wait too long. Nothing was changed. Send fewer at a time.")
                         .retryAfter(Duration.ofSeconds(1)));
     }
 

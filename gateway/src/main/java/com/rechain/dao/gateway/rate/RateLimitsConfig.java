@@ -4,6 +4,8 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.time.Duration;
+import org.hibernate.validator.constraints.time.DurationMin;
 
 /** How many requests one caller may send. */
 @ConfigMapping(prefix = "dao.gateway.rate-limits")
@@ -13,6 +15,11 @@ public interface RateLimitsConfig {
     @Min(1)
     @Max(100_000)
     int factor();
+
+    /** How long a request may wait for other requests of its account; after that 429. */
+    @WithDefault("PT40S")
+    @DurationMin(millis = 10)
+    Duration longestWait();
 
     /**
      * Reads of signed-in callers, and pages of ballots or of an electorate, in a minute, for one

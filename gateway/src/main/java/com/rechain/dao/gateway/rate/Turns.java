@@ -30,7 +30,7 @@ final class Turns {
     /** Changed only inside {@code compute}. */
     private static final class Line {
         private final Queue<Runnable> waiting = new ArrayDeque<>(0);
-        private int running;
+        private volatile int running;
         private volatile boolean flooding;
         private volatile int length;
     }
@@ -54,7 +54,7 @@ final class Turns {
 
     /**
      * Returns whether a request may go now. If not, {@code later} is run when it may. In both cases
-     * {@link #leave} must follow.
+     * {@link #leave} must follow, unless {@link #withdraw} succeeds.
      */
     boolean enter(UUID account, Runnable later) {
         boolean[] goes = {false};
@@ -64,7 +64,7 @@ final class Turns {
                     Line line = known == null ? new Line() : known;
                     goes[0] = line.waiting.isEmpty() && line.running < AT_A_TIME * factor;
                     if (goes[0]) {
-                        line.running++;
+                        line.running = line.running + 1;
                     } else {
                         line.waiting.add(later);
                         line.length = line.waiting.size();
@@ -73,6 +73,30 @@ final class Turns {
                     return line;
                 });
         return goes[0];
+    }
+
+    /** Takes a request out of the line. Returns false if it no longer waits. */
+    boolean withdraw(UUID account, Runnable later) {
+        boolean[] waited = {false};
+        lines.computeIfPresent(
+                account,
+                (_, line) -> {
+                    waited[0] = line.waiting.remove(later);
+                    line.length = line.waiting.size();
+                    line.flooding &= !line.waiting.isEmpty();
+                    return line;
+                });
+        return waited[0];
+    }
+
+    /** The requests of all accounts that have a turn. */
+    int running() {
+        return lines.values().stream().mapToInt(line -> line.running).sum();
+    }
+
+    /** The requests of all accounts that wait for a turn. */
+    int waiting() {
+        return lines.values().stream().mapToInt(line -> line.length).sum();
     }
 
     /** The nanoseconds between the end of a request that took so long and its {@link #leave}. */
@@ -88,7 +112,7 @@ final class Turns {
                 account,
                 (_, line) -> {
                     if (line.waiting.isEmpty() || (line.flooding && line.running > 1)) {
-                        line.running--;
+                        line.running = line.running - 1;
                     } else {
                         next.add(line.waiting.remove());
                         line.length = line.waiting.size();

@@ -104,7 +104,7 @@ public final class Gateway {
         this.cache = new MicroCache(config.cache(), routes.routes(), registry);
         this.redis = redis;
         this.connections = new ConnectionLimit(config.http().maxConnections());
-        metrics.watchCallers(connections::open, tokens::activeUsers);
+        metrics.watchCallers(connections::open, draining::inFlight, tokens::activeUsers);
         Map<String, LocalPage> forPrograms = new HashMap<>(pages);
         forPrograms.put("/health", new HealthPage(upstreams));
         forPrograms.put(

@@ -123,12 +123,13 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
         if (!stream) {
             draining.started();
         }
-        call.end().always(() -> {
-            if (!stream) {
-                draining.finished();
-            }
-            measure(call, route);
-        });
+        call.end()
+                .always(() -> {
+                    if (!stream) {
+                        draining.finished();
+                    }
+                    measure(call, route);
+                });
     }
 
     private void measure(Call call, @Nullable Route route) {

@@ -1,12 +1,14 @@
 package com.rechain.dao.gateway.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.rechain.dao.gateway.route.Service;
 import com.rechain.dao.gateway.support.GatewayUnderTest;
 import com.rechain.dao.gateway.support.RawClient;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +31,24 @@ class FailuresIT extends TwoInstances {
         assertThat(response.statusCode()).isEqualTo(504);
         assertThat(response.body()).contains("\"code\":\"gateway-timeout\"");
         assertThat(one.received()).hasSize(1);
+    }
+
+    @Test
+    void aResponseThatBreaksOffDoesNotLookCompleteInHttp10() throws Exception {
+        CompletableFuture<HttpServerRequest> begun = new CompletableFuture<>();
+        gateway = builder.votings(one).start();
+        one.respondWith(request -> {
+            request.response().setChunked(true).write("voter,choice");
+            begun.complete(request);
+        });
+        try (RawClient client = new RawClient(gateway.port())) {
+            client.send("GET /api/v1/proposals/1/ballots/export HTTP/1.0\r\n\r\n")
+                    .readUntil("voter,choice");
+
+            begun.join().connection().close();
+
+            assertThatExceptionOfType(SocketException.class).isThrownBy(client::awaitByte);
+        }
     }
 
     @Test

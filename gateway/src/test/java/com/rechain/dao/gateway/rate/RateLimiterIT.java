@@ -1,14 +1,12 @@
 package com.rechain.dao.gateway.rate;
 
-import com.rechain.dao.gateway.support.RawClient;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static com.rechain.dao.gateway.support.GatewayUnderTest.VERTX;
 import static com.rechain.dao.gateway.support.Tokens.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.gateway.support.GatewayUnderTest;
+import com.rechain.dao.gateway.support.RawClient;
 import com.rechain.dao.gateway.support.RedisServers;
 import com.rechain.dao.gateway.support.ScriptedService;
 import com.rechain.dao.platform.security.AccessTokenVerifier;
@@ -18,6 +16,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +28,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.embedded.RedisServer;
 
 /** Limits through a gateway. They are so low that nothing comes back while a test runs. */
@@ -50,7 +51,10 @@ class RateLimiterIT {
 
     @Test
     void furtherRequestsOfAnAccountWaitButNotItsBallotOrThoseOfOthers() throws Exception {
-        GatewayUnderTest gateway = start(builder.set("deadline.answer", "PT2M"));
+        GatewayUnderTest gateway =
+                start(
+                        builder.set("deadline.answer", "PT2M")
+                                .set("rate-limits.longest-wait", "PT2M"));
         Queue<HttpServerRequest> held = new ConcurrentLinkedQueue<>();
         service.respondWith(request -> {
             if (request.path().endsWith("/join")) {
@@ -81,6 +85,34 @@ class RateLimiterIT {
             held.forEach(request -> request.response().setStatusCode(201).end());
         }
         assertThat(statuses).filteredOn(status -> status == 201).hasSize(most);
+    }
+
+    @Test
+    void aRequestThatWaitsTooLongForItsTurnIsRefusedAndNeverForwarded() throws Exception {
+        GatewayUnderTest gateway =
+                start(
+                        builder.set("deadline.answer", "PT2M")
+                                .set("rate-limits.longest-wait", "PT0.1S"));
+        Queue<HttpServerRequest> held = new ConcurrentLinkedQueue<>();
+        service.respondWith(held::add);
+        HttpRequest.Builder request =
+                gateway.request("/api/v1/users/me")
+                        .header("Authorization", "Bearer " + person(ada));
+        for (int i = 0; i < Turns.AT_A_TIME; i++) {
+            var _ = gateway.http().sendAsync(request.build(), BodyHandlers.discarding());
+        }
+        await().until(() -> held.size() == Turns.AT_A_TIME);
+        assertThat(turns(gateway, "running")).isEqualTo(Turns.AT_A_TIME);
+
+        HttpResponse<String> refused = gateway.send(request);
+
+        assertThat(refused.statusCode()).isEqualTo(429);
+        assertThat(refused.headers().firstValue("RateLimit"))
+                .hasValue("\"waiting-per-account\";r=0;t=1");
+        assertThat(turns(gateway, "waiting")).isZero();
+        held.forEach(one -> one.response().end());
+        await().until(() -> turns(gateway, "running") == 0);
+        assertThat(held).hasSize(Turns.AT_A_TIME);
     }
 
     @ParameterizedTest
@@ -177,7 +209,10 @@ class RateLimiterIT {
 
     @Test
     void ballotsTakeTurnsAfterManyInvalidOnesAndAValidOneStillGetsThrough() throws Exception {
-        GatewayUnderTest gateway = start(builder.set("deadline.answer", "PT2M"));
+        GatewayUnderTest gateway =
+                start(
+                        builder.set("deadline.answer", "PT2M")
+                                .set("rate-limits.longest-wait", "PT2M"));
         service.respondWith(request -> request.response().setStatusCode(400).end());
         for (int i = 0; i < StoredBallots.MANY_REFUSALS; i++) {
             assertThat(vote(gateway, "p" + i)).isEqualTo(400);
@@ -265,6 +300,10 @@ class RateLimiterIT {
             request.header("Authorization", "Bearer " + token);
         }
         return gateway.send(address == null ? request : request.header("X-Forwarded-For", address));
+    }
+
+    private static double turns(GatewayUnderTest gateway, String state) {
+        return gateway.registry().get("dao.gateway.turns").tag("state", state).gauge().value();
     }
 
     private static double refusals(GatewayUnderTest gateway, String scope) {

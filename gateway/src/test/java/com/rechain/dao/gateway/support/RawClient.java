@@ -7,14 +7,22 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /** A connection on which a test controls every byte. */
 public final class RawClient implements AutoCloseable {
     private final Socket socket = new Socket();
 
     public RawClient(int port) throws IOException {
+        this(port, Duration.ofSeconds(5));
+    }
+
+    /**
+     * @param patience how long a read may take
+     */
+    public RawClient(int port, Duration patience) throws IOException {
         socket.connect(new InetSocketAddress("127.0.0.1", port), 2_000);
-        socket.setSoTimeout(5_000);
+        socket.setSoTimeout((int) patience.toMillis());
         socket.setTcpNoDelay(true);
     }
 
@@ -48,6 +56,17 @@ public final class RawClient implements AutoCloseable {
             received.append((char) next);
         }
         return received.toString();
+    }
+
+    /** Reads one byte, or the end of the connection. */
+    public void awaitByte() throws IOException {
+        var _ = socket.getInputStream().read();
+    }
+
+    /** Ends the connection by a TCP reset. */
+    public void reset() throws IOException {
+        socket.setSoLinger(true, 0);
+        socket.close();
     }
 
     @Override

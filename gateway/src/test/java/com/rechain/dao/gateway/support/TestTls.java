@@ -1,5 +1,7 @@
 package com.rechain.dao.gateway.support;
 
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.PfxOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,14 @@ public final class TestTls {
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Lets a server offer HTTP/2 and HTTP/1.1 with a new certificate. */
+    public static void offerBothVersions(HttpServerOptions options) {
+        options.setSsl(true)
+                .setUseAlpn(true)
+                .setKeyCertOptions(
+                        new PfxOptions().setPath(keyStore().toString()).setPassword(PASSWORD));
     }
 
     /** Trusts any certificate and counts how often the server sends one. */

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.stream;
 
+import com.rechain.dao.platform.http.RequestEnd;
 import com.rechain.dao.voting.box.Box;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -39,11 +40,7 @@ public final class TallyStream {
 
     /** Ends it with the response of {@code request}. */
     void endWith(RoutingContext request) {
-        request.addEndHandler(_ -> end());
-        if (response.closed()) {
-            // The client has gone before. Then the handler is not called.
-            end();
-        }
+        RequestEnd.always(request, this::end);
     }
 
     void begin() {

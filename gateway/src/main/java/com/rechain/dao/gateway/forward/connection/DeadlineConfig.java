@@ -51,7 +51,7 @@ public interface DeadlineConfig {
     @DurationMin(millis = 10)
     Duration attempt();
 
-    /** The longest pause within a response. */
+    /** The longest pause within a response, also if it is the caller who does not read. */
     @WithDefault("PT30S")
     @DurationMin(millis = 10)
     Duration silence();
@@ -60,6 +60,13 @@ public interface DeadlineConfig {
     @WithDefault("PT2M")
     @DurationMin(millis = 10)
     Duration streamSilence();
+
+    /** The longest pause within a response, in milliseconds. */
+    default long silenceMillis(Traffic traffic) {
+        Duration silence = traffic == Traffic.STREAM ? streamSilence() : silence();
+        // The time before a response begins counts as a pause too, but has its own deadline.
+        return Math.max(silence.toMillis(), responseMillis(traffic) + 2_000);
+    }
 
     /** How long a response may take to begin, in milliseconds. */
     default long responseMillis(Traffic traffic) {

@@ -6,7 +6,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.PoolOptions;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -65,11 +64,8 @@ public final class HttpClients {
     }
 
     static HttpClientOptions options(DeadlineConfig deadlines, Traffic traffic) {
-        Duration silence =
-                traffic == Traffic.STREAM ? deadlines.streamSilence() : deadlines.silence();
-        // The time before a response begins counts as idle too, but has its own deadline.
         long responseTime = deadlines.responseMillis(traffic) + 1_000;
-        long readIdle = Math.max(silence.toMillis(), responseTime + 1_000);
+        long readIdle = deadlines.silenceMillis(traffic);
         // The idle time counts from the last response. A request that takes a connection out of the
         // pool must still have the full time until its own response.
         long keepAlive = Math.min(LONGEST_KEEP_ALIVE_SECONDS, (readIdle - responseTime) / 1_000);

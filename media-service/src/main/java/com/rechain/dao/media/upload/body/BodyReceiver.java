@@ -2,10 +2,11 @@ package com.rechain.dao.media.upload.body;
 
 import com.rechain.dao.media.MediaConfig;
 import com.rechain.dao.media.MediaProblem;
+import com.rechain.dao.platform.http.RequestEnd;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,10 +108,9 @@ public class BodyReceiver {
 
     /** Ends the connection after the answer, because the rest of the body is not read. */
     public void closeAfterAnswer() {
-        HttpServerRequest current = request.getCurrent().request();
-        current.response()
-                .putHeader("Connection", "close")
-                .endHandler(_ -> current.connection().close());
+        RoutingContext current = request.getCurrent();
+        current.response().putHeader("Connection", "close");
+        RequestEnd.always(current, () -> current.request().connection().close());
     }
 
     private ProblemException tooSlow() {

@@ -1,5 +1,8 @@
 package com.rechain.dao.platform.http;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpHeaders;
@@ -18,7 +21,7 @@ import org.jboss.logging.Logger;
  * connections at once, or, with {@code quarkus.shutdown.timeout}, always wait for the full time.
  */
 @Singleton
-public class GracefulShutdown {
+public class GracefulShutdown implements MeterBinder {
     private static final Logger LOG = Logger.getLogger(GracefulShutdown.class);
     private static final int FIRST = 1001;
 
@@ -34,6 +37,12 @@ public class GracefulShutdown {
 
     void register(@Observes Filters filters) {
         filters.register(this::watch, FIRST);
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder("dao.open.requests", this, GracefulShutdown::runningRequests)
+                .register(registry);
     }
 
     /** Quarkus closes the connections after this, and then fires {@code ShutdownEvent}. */
@@ -66,7 +75,7 @@ public class GracefulShutdown {
             context.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         }
         if (enter()) {
-            context.addEndHandler(_ -> leave());
+            RequestEnd.always(context, this::leave);
         }
         context.next();
     }

@@ -52,7 +52,7 @@ public class RequestFilter {
         CurrentTrace.enter(
                 step.trace().orElseGet(() -> TraceContext.continueOrStart(traceparent)), requestId);
         if (step != TraceStep.NONE) {
-            context.addEndHandler(_ -> end(step, context));
+            RequestEnd.always(context, () -> end(step, context));
         }
         context.response().putHeader(RequestIds.HEADER, requestId);
         context.next();

@@ -1,18 +1,25 @@
 package com.rechain.dao.platform.http;
 
 import static io.restassured.RestAssured.given;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -29,6 +36,8 @@ class RequestContextIT {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final String TRACEPARENT = "00-" + TRACE + "-00f067aa0ba902b7-01";
 
+    @Inject MeterRegistry metrics;
+
     @Test
     void aHarmlessRequestIdIsEchoedAndKnownOnTheVirtualThread() {
         given().header("X-Request-Id", "order-17")
@@ -37,6 +46,20 @@ class RequestContextIT {
                 .header("X-Request-Id", "order-17")
                 .body("requestId", equalTo("order-17"))
                 .body("virtual", equalTo("true"));
+    }
+
+    @Test
+    void aResponseThatTheServiceBreaksOffIsNoLongerOpen() throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", RestAssured.port)) {
+            socket.getOutputStream()
+                    .write("GET /trial/broken-off HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(US_ASCII));
+
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(US_ASCII)
+                    .startsWith("HTTP/1.1 200");
+        }
+
+        await().until(() -> metrics.get("dao.open.requests").gauge().value() == 0);
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.request.TraceContext;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
@@ -73,6 +74,14 @@ public class TrialResource {
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("space") @Nullable UUID space) {
         return Map.of("limit", PageLimit.of(limit));
+    }
+
+    /** Ends the response as Quarkus does when a download fails half way. */
+    @GET
+    @Path("/broken-off")
+    public void breakOff(RoutingContext request) {
+        request.response().setChunked(true).write("{");
+        request.response().reset();
     }
 
     @GET

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.ballot.secret;
 import com.github.benmanes.caffeine.cache.Ticker;
 import com.rechain.dao.voting.secret.SecretBallotConfig;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,6 +40,7 @@ class ProofPool {
                 Executors.newFixedThreadPool(
                         checkers, Thread.ofPlatform().daemon().name("proof-checker-", 1).factory());
         backlog = new Semaphore(checkers * config.backlog());
+        Gauge.builder("dao.secret.ballots.checking", voters, Set::size).register(metrics);
     }
 
     /** Takes a place, if there is one. It must be given back by {@link #leave}. Never blocks. */
