@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.rechain.dao.gateway.GatewayProblem;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Combines the OpenAPI descriptions of the services into one. Internal paths are left out. If two
@@ -54,7 +57,25 @@ public final class CombinedOpenApi {
 
     /** The combined OpenAPI document. */
     public ObjectNode document() {
-        return combined.deepCopy();
+        ObjectNode document = combined.deepCopy();
+        for (Map.Entry<String, JsonNode> schema : document.at("/components/schemas").properties()) {
+            if (schema.getKey().endsWith("Problem")
+                    && schema.getValue().at("/properties/code/enum") instanceof ArrayNode codes) {
+                addOwnCodes(codes);
+            }
+        }
+        return document;
+    }
+
+    /**
+     * The gateway can refuse a request on any route, and generated clients accept no other code.
+     */
+    private static void addOwnCodes(ArrayNode codes) {
+        Set<String> all = new TreeSet<>();
+        codes.forEach(code -> all.add(code.asText()));
+        Stream.of(GatewayProblem.values()).forEach(own -> all.add(own.code()));
+        codes.removeAll();
+        all.forEach(codes::add);
     }
 
     private void addPaths(JsonNode paths) {

@@ -26,6 +26,20 @@ class CombinedOpenApiTest {
     }
 
     @Test
+    void everyListOfErrorCodesHasThoseOfTheGateway() throws IOException {
+        String problem = "components: {schemas: {Problem: {properties: {code: {enum: [%s]}}}}}";
+        combined.add("user-service", yaml(problem.formatted("handle-taken")));
+        combined.add("voting-service", yaml(problem.formatted("vote-closed")));
+
+        JsonNode schemas = combined.document().at("/components/schemas");
+
+        assertThat(schemas.at("/Problem/properties/code/enum").toString())
+                .contains("handle-taken", "ambiguous-path");
+        assertThat(schemas.at("/VotingProblem/properties/code/enum").toString())
+                .contains("vote-closed", "ambiguous-path");
+    }
+
+    @Test
     void beginsWithHowToUseTheApi() {
         assertThat(combined.document().at("/info/description").asText()).isEqualTo("How to");
     }
