@@ -56,6 +56,7 @@ final class UpCommand implements Callable<Integer> {
     private boolean containers;
 
     private volatile boolean stopping;
+    private boolean trains;
 
     @Override
     public Integer call() {
@@ -68,12 +69,12 @@ final class UpCommand implements Callable<Integer> {
         // After a crash, containers may still hold the ports.
         workspace.containers().ifPresent(Containers::remove);
         LocalDemo demo = new LocalDemo(workspace, !noDemo, operators());
-        boolean trains = !noTraining && !shortRun && BackgroundTraining.isOfUse(workspace);
+        trains = !noTraining && !shortRun && BackgroundTraining.isOfUse(workspace);
         // Without AOT caches, the second compiler would double the time of the start.
         LocalStack stack =
                 new LocalStack(workspace, kind, instances, demo.operator(), shortRun || trains);
         stack.requirePorts();
-        BackgroundTraining training = new BackgroundTraining(workspace, trains);
+        BackgroundTraining training = new BackgroundTraining(workspace);
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> stop(stack, training, workspace, console), "stop"));
@@ -103,7 +104,11 @@ final class UpCommand implements Callable<Integer> {
                             return demo.begin(stack.url(), console);
                         });
         stack.startNotifications();
-        new WelcomeMessage(stack.url(), console).show(demo);
+        WelcomeMessage welcome = new WelcomeMessage(stack.url(), console);
+        welcome.show(demo);
+        if (shortRun || trains) {
+            welcome.showSlowerRun(trains);
+        }
         Thread.ofVirtual()
                 .name("after-start")
                 .start(() -> complete(rest, stack, training, console));
@@ -119,10 +124,11 @@ final class UpCommand implements Callable<Integer> {
         try {
             rest.run();
             stack.awaitAll();
-            if (training.start()) {
-                console.print(
-                        "  The services are being trained in the background; after the next start they are faster");
+            if (trains) {
+                training.run(console);
             }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         } catch (LaunchException e) {
             // Failures during a shutdown are expected.
             if (!stopping) {

@@ -36,6 +36,20 @@ final class WelcomeMessage {
         console.print("  Stop it   Ctrl-C, or ./dao down in another terminal");
     }
 
+    /**
+     * Says that the services run with the first compiler only.
+     *
+     * @param untilTrained whether that ends with the training, or was asked for
+     */
+    void showSlowerRun(boolean untilTrained) {
+        console.print(
+                "  Speed     this run uses only Java's first compiler: it starts sooner, and is slower under load.");
+        console.print(
+                untilTrained
+                        ? "            Do not measure it. After the training, the next start has full speed."
+                        : "            Do not measure it. Start without --short-run for full speed.");
+    }
+
     private void show(DemoScript script, boolean withOperator) {
         SignIn who = script.signIn();
         account("Sign in", who.member(), "a member of several communities");

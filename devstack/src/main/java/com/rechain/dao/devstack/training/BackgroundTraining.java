@@ -6,13 +6,17 @@ import com.rechain.dao.devstack.process.BackgroundPriority;
 import com.rechain.dao.devstack.process.ChildProcess;
 import com.rechain.dao.devstack.process.ProcessSpec;
 import com.rechain.dao.devstack.process.QuickJvm;
+import com.rechain.dao.devstack.workspace.Console;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -25,32 +29,43 @@ public final class BackgroundTraining implements AutoCloseable {
     /** Memory for a second platform, with a reserve for other programs. */
     private static final long MEMORY_KIB = 3L << 20;
 
+    private static final int ATTEMPTS = 3;
+
+    private final BooleanSupplier isTrained;
+    private final Duration pause;
     private final ChildProcess process;
-    private boolean closed;
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    public BackgroundTraining(Workspace workspace) {
+        this(
+                spec(workspace),
+                () -> AotCache.existsForAll(workspace.root(), Training.FULL),
+                Duration.ofMinutes(2));
+    }
 
     /**
-     * @param isWanted false if it must never start
+     * @param pause the time after a failed attempt, in which the machine may become idle
      */
-    public BackgroundTraining(Workspace workspace, boolean isWanted) {
-        closed = !isWanted;
-        List<String> command =
+    BackgroundTraining(ProcessSpec spec, BooleanSupplier isTrained, Duration pause) {
+        this.isTrained = isTrained;
+        this.pause = pause;
+        this.process = new ChildProcess(spec);
+    }
+
+    private static ProcessSpec spec(Workspace workspace) {
+        return new ProcessSpec(
+                "training",
                 QuickJvm.command(
                         "-Xmx128m",
                         "-Djava.awt.headless=true",
                         "-Ddao.root=" + workspace.root(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        TrainCommand.class.getName());
-        process =
-                new ChildProcess(
-                        new ProcessSpec(
-                                "training",
-                                command,
-                                Map.of(BackgroundPriority.VARIABLE, "true"),
-                                workspace.root(),
-                                // A separate folder, because this process is not part of the
-                                // platform.
-                                workspace.state().resolve("training")));
+                        TrainCommand.class.getName()),
+                Map.of(BackgroundPriority.VARIABLE, "true"),
+                workspace.root(),
+                // A separate folder, because this process is not part of the platform.
+                workspace.state().resolve("training"));
     }
 
     /**
@@ -63,17 +78,45 @@ public final class BackgroundTraining implements AutoCloseable {
                 && availableKib() >= MEMORY_KIB;
     }
 
-    /** Begins the training. Returns false if it is not wanted, or was closed before. */
-    public synchronized boolean start() {
-        if (!closed) {
+    /** Trains, again after a failure, and says how it went. Returns when it is done or closed. */
+    public void run(Console console) throws InterruptedException {
+        console.print("  Training the services in the background, with idle processor time");
+        for (int attempt = 1; attemptEnds(); attempt++) {
+            if (isTrained.getAsBoolean()) {
+                console.print(
+                        "  The services are trained. For full speed, stop ./dao up and start it again");
+                return;
+            }
+            String failure =
+                    "  The training failed, as it can on a busy machine; see "
+                            + process.log().path();
+            if (attempt == ATTEMPTS) {
+                console.print(failure + ". The next ./dao up tries again; ./dao train does so now");
+                return;
+            }
+            console.print(failure + ". It is tried again shortly");
+            if (closed.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                return;
+            }
+        }
+    }
+
+    /** Runs one attempt. Returns false if the training was closed before or meanwhile. */
+    private boolean attemptEnds() {
+        start().ifPresent(running -> running.onExit().join());
+        return closed.getCount() > 0;
+    }
+
+    private synchronized Optional<ProcessHandle> start() {
+        if (closed.getCount() > 0) {
             process.start();
         }
-        return !closed;
+        return process.handle();
     }
 
     @Override
     public synchronized void close() {
-        closed = true;
+        closed.countDown();
         process.stop(STOP_LIMIT);
     }
 

@@ -59,6 +59,13 @@ class WelcomeMessageTest {
         assertThat(out.toString()).contains("ada@example.org").doesNotContain("nora@example.org");
     }
 
+    @Test
+    void aRunWithTheFirstCompilerSaysSoAndHowToGetFullSpeed() {
+        new WelcomeMessage(URL, new Console(new PrintWriter(out))).showSlowerRun(true);
+
+        assertThat(out.toString()).contains("first compiler", "the next start has full speed");
+    }
+
     private void show(boolean wanted, String operators) {
         LocalDemo demo = new LocalDemo(new Workspace(root), wanted, operators);
         new WelcomeMessage(URL, new Console(new PrintWriter(out))).show(demo);
