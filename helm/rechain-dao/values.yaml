@@ -283,8 +283,8 @@ gateway:
 ingress:
   # -- Publishes the gateway by an Ingress
   enabled: false
-  # -- nginx or alb; each gets the annotations it needs
-  className: nginx
+  # -- The IngressClass. If empty: that of the release's Ingress, or else the cluster's default. nginx and alb get the annotations they need
+  className: ""
   # -- Host names
   hosts: []
   # -- Annotations on top of, and instead of, those of the class
@@ -296,7 +296,7 @@ ingress:
   tls:
     # -- Serves https, and redirects http to it
     enabled: false
-    # -- Existing Secret with the certificate (nginx)
+    # -- Existing Secret with the certificate; not for alb
     secretName: ""
   alb:
     # -- internet-facing or internal
@@ -425,7 +425,7 @@ trial:
       limits: {memory: 768Mi}
   redis:
     # -- Image, or one that takes the same arguments
-    image: redis:8.0
+    image: redis:8.2
     # -- Most memory for data; the least recently used go
     maxMemory: 64mb
     # -- Labels that the node must have

@@ -74,7 +74,8 @@ gateway:
   autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 1190}
   topologySpread: {whenUnsatisfiable: DoNotSchedule}
   networkPolicy:
-    publicFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ingress-nginx}}}]
+    # The namespace of your Ingress controller.
+    publicFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: traefik}}}]
 
 ingress:
   enabled: true

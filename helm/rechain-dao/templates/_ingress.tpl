@@ -3,7 +3,7 @@
 {{- if and .tls.enabled (not .hosts) }}
 {{- fail "ingress.tls.enabled is true but ingress.hosts is empty: a certificate is for names, so list them, or switch TLS off." }}
 {{- end }}
-{{- if and .tls.enabled (eq .className "nginx") (not .tls.secretName) }}
+{{- if and .tls.enabled (ne .className "alb") (not .tls.secretName) }}
 {{- fail "ingress.tls.secretName is missing: name the existing Secret with the certificate, or set ingress.tls.enabled to false." }}
 {{- end }}
 {{- if and (eq .className "alb") .tls.secretName }}
@@ -13,6 +13,15 @@
 {{- if and (eq .className "alb") (gt (int .alb.deregistrationDelaySeconds) (int $drain)) }}
 {{- fail (printf "ingress.alb.deregistrationDelaySeconds (%d) is longer than gateway.shutdown.delaySeconds + timeoutSeconds (%d), so requests would be cut off that the load balancer still waits for: lower the one or raise the others." (int .alb.deregistrationDelaySeconds) (int $drain)) }}
 {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Without a class in the values, an upgrade keeps the class that the Ingress has, so that its controller goes on serving it. */}}
+{{- define "rechain-dao.ingress.class" -}}
+{{- if .Values.ingress.className }}
+{{- .Values.ingress.className }}
+{{- else }}
+{{- dig "spec" "ingressClassName" "" (lookup "networking.k8s.io/v1" "Ingress" .Release.Namespace (include "rechain-dao.gateway" .)) }}
 {{- end }}
 {{- end }}
 

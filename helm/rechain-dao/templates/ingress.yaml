@@ -1,15 +1,20 @@
 {{- with .Values.ingress }}
 {{- if .enabled }}
 {{- include "rechain-dao.validate.ingress" $ }}
+{{- $class := include "rechain-dao.ingress.class" $ }}
+{{- /* The cluster's default may be nginx. Other controllers ignore its annotations. */}}
+{{- $annotations := include (ternary "rechain-dao.ingress.alb" "rechain-dao.ingress.nginx" (eq $class "alb")) $ | fromYaml }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: {{ include "rechain-dao.gateway" $ }}
   namespace: {{ $.Release.Namespace }}
   labels: {{- include "rechain-dao.labels" (list $ "gateway" "ingress") | nindent 4 }}
-  annotations: {{- merge (deepCopy .annotations) (include (printf "rechain-dao.ingress.%s" .className) $ | fromYaml) | toYaml | nindent 4 }}
+  annotations: {{- merge (deepCopy .annotations) $annotations | toYaml | nindent 4 }}
 spec:
-  ingressClassName: {{ .className }}
+  {{- with $class }}
+  ingressClassName: {{ . }}
+  {{- end }}
   {{- if and .tls.enabled .tls.secretName }}
   tls:
     - secretName: {{ .tls.secretName }}

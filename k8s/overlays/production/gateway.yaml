@@ -216,7 +216,7 @@ spec:
       from:
         - namespaceSelector:
             matchLabels:
-              kubernetes.io/metadata.name: ingress-nginx
+              kubernetes.io/metadata.name: traefik
     # helm test
     - ports: [{protocol: TCP, port: http}, {protocol: TCP, port: management}]
       from:
@@ -321,7 +321,6 @@ metadata:
     nginx.ingress.kubernetes.io/proxy-send-timeout: "75"
     nginx.ingress.kubernetes.io/ssl-redirect: "true"
 spec:
-  ingressClassName: nginx
   tls:
     - secretName: dao-tls
       hosts:

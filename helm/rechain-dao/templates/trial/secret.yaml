@@ -8,6 +8,7 @@
 {{- end }}
 {{- end }}
 # Made up once. It outlives the release, as the volumes do that can be opened by nothing else.
+# helm template and Argo CD make it up anew each time: set global.trial.existingSecret there.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -291,7 +291,7 @@ class RefusedValuesTest {
                 "global: {redis: {url: 'redis://a:6379, redis://b:6379'}}",
                 "gateway: {service: {type: ExternalName}}",
                 "gateway: {podDisruptionBudget: {minAvailable: some}}",
-                "ingress: {className: traefik}"
+                "ingress: {className: [traefik]}"
             })
     void valuesOutOfRangeAreRefused(String values) {
         assertThat(Chart.external().with(values).refusal())

@@ -37,7 +37,7 @@ class NetworkPolicyTest {
 
         assertThat(any.toString())
                 .isEqualTo("{\"ports\":[{\"protocol\":\"TCP\",\"port\":\"http\"}]}");
-        assertThat(some.path("from").toString()).contains("ingress-nginx");
+        assertThat(some.path("from").toString()).contains("traefik");
     }
 
     @ParameterizedTest

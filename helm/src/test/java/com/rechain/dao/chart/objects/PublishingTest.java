@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.chart.render.Chart;
+import com.rechain.dao.chart.render.FakeApiServer;
 import com.rechain.dao.chart.render.Manifests;
 import org.junit.jupiter.api.Test;
 
@@ -55,10 +56,35 @@ class PublishingTest {
     }
 
     @Test
+    void theIngressHasTheNamedClassOrThatOfTheCluster() {
+        Manifests named = Chart.external().with("ingress.className", "haproxy").render();
+
+        assertThat(rendered.one("Ingress", "dao-gateway").path("spec").has("ingressClassName"))
+                .isFalse();
+        assertThat(named.one("Ingress", "dao-gateway").at("/spec/ingressClassName").asText())
+                .isEqualTo("haproxy");
+    }
+
+    @Test
+    void anUpgradeKeepsTheClassOfTheIngress() {
+        FakeApiServer.put(
+                FakeApiServer.Kind.INGRESS,
+                "older-gateway",
+                "\"spec\": {\"ingressClassName\": \"nginx\"}");
+        try {
+            JsonNode ingress =
+                    Manifests.parse(Chart.external().text("older")).one("Ingress", "older-gateway");
+
+            assertThat(ingress.at("/spec/ingressClassName").asText()).isEqualTo("nginx");
+        } finally {
+            FakeApiServer.remove("older-gateway");
+        }
+    }
+
+    @Test
     void servesTlsThroughNginx() {
         JsonNode ingress = rendered.one("Ingress", "dao-gateway");
 
-        assertThat(ingress.at("/spec/ingressClassName").asText()).isEqualTo("nginx");
         assertThat(ingress.at("/spec/tls/0/secretName").asText()).isEqualTo("dao-tls");
         assertThat(ingress.at("/spec/rules/0/host").asText()).isEqualTo("dao.example.org");
         assertThat(annotation(ingress, "nginx.ingress.kubernetes.io/ssl-redirect"))

@@ -27,6 +27,7 @@ public final class FakeApiServer {
     /** What the chart looks up. */
     public enum Kind {
         SECRET("v1", "Secret"),
+        INGRESS("networking.k8s.io/v1", "Ingress"),
         DEPLOYMENT("apps/v1", "Deployment"),
         AUTOSCALER("autoscaling/v2", "HorizontalPodAutoscaler");
 
@@ -43,7 +44,7 @@ public final class FakeApiServer {
         }
 
         private String plural() {
-            return text.toLowerCase(Locale.ROOT) + "s";
+            return text.toLowerCase(Locale.ROOT) + (text.endsWith("s") ? "es" : "s");
         }
 
         private String path(String name) {
