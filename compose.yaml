@@ -282,7 +282,7 @@ services:
       mysql-primary: {condition: service_healthy}
 
   redis:
-    image: redis:8.0
+    image: redis:8.2
     restart: unless-stopped
     command: [redis-server, --save, "", --maxmemory, 128mb, --maxmemory-policy, allkeys-lru]
 

@@ -54,7 +54,7 @@ record ContainerSpec(
     static ContainerSpec redis(int hostPort) {
         return new ContainerSpec(
                 REDIS,
-                "redis:8.0",
+                "redis:8.2",
                 hostPort,
                 6379,
                 Optional.empty(),

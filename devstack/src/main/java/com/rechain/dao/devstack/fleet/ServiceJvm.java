@@ -19,6 +19,9 @@ final class ServiceJvm {
                     "-XX:+UseSerialGC",
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:+ExitOnOutOfMemoryError",
+                    // As in docker/java.options: no machine code for one processor in the cache.
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-AOTAdapterCaching",
                     // As in docker/java.options: the second compiler skips most code of the start.
                     "-XX:Tier2InvokeNotifyFreqLog=14",
                     "-XX:Tier2BackedgeNotifyFreqLog=18",

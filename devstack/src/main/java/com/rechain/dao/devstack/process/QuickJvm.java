@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * They trade its highest rate for processor time in the first minutes.
  */
 public final class QuickJvm {
-    /** The parent POM has the same options for the JVMs that run tests. */
+    /** The parent POM has similar options for the JVMs that run tests. */
     public static final List<String> OPTIONS =
             List.of(
                     "-XX:TieredStopAtLevel=1",

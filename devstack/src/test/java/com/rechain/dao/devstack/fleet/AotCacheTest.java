@@ -54,14 +54,14 @@ class AotCacheTest {
     @Test
     void isUsedIfItExistsAndTheModeAllowsIt() throws IOException {
         FleetSettings settings = FleetSettings.of(root, root.resolve("state"), PortPlan.FIXED);
-        assertThat(command(settings)).noneMatch(option -> option.contains("AOT"));
+        assertThat(command(settings)).noneMatch(option -> option.contains("AOTCache"));
 
         ServiceJvm.cache(root, SERVICE, Training.FULL).replaceBy(made("cache"));
 
         assertThat(command(settings))
                 .contains("-XX:AOTCache=" + ServiceJvm.cache(root, SERVICE, Training.FULL).file());
         assertThat(command(settings.withAot(AotMode.OFF)))
-                .noneMatch(option -> option.contains("AOT"));
+                .noneMatch(option -> option.contains("AOTCache"));
         assertThat(command(settings.withAot(AotMode.TRAIN)))
                 .contains("-XX:AOTCacheOutput=" + root.resolve("state/user-service.aot"));
     }

@@ -49,7 +49,9 @@ class ServiceJvmTest {
                         .filter(line -> !line.matches("#.*|-XX:(AOTCache|\\w+RAMPercentage)=.*"))
                         .toList();
 
-        assertThat(ofImages).contains("-XX:+UseTransparentHugePages").isSubsetOf(command());
+        assertThat(ofImages)
+                .contains("-XX:+UseTransparentHugePages", "-XX:-AOTAdapterCaching")
+                .isSubsetOf(command());
     }
 
     @Test

@@ -161,7 +161,7 @@ public final class Release {
                 new ArrayList<>(
                         List.of(
                                 "mysql:9.7",
-                                "redis:8.0",
+                                "redis:8.2",
                                 "apache/kafka:4.1.1",
                                 "rechain-dao/backup:" + VERSION,
                                 "rechain-dao/mail-catcher:" + VERSION));

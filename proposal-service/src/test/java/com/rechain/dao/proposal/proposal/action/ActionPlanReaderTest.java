@@ -52,7 +52,7 @@ class ActionPlanReaderTest {
     @ValueSource(
             strings = {
                 "{\"defaultRules\":{\"tieSeed\":\"\\ud800\"}}",
-                "{\"defaultRules\":{\"\\udc00\":1}}",
+                "{\"defaultRules\":{\"\udc00\":1}}",
                 "{\"defaultRules\":{\"list\":[1e400]}}"
             })
     void settingsThatHaveNoCanonicalFormAreRefused(String changes) {

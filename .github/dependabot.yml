@@ -1,0 +1,45 @@
+# Proposes updates of dependencies once a week. Security updates come at once.
+version: 2
+updates:
+  - package-ecosystem: maven
+    directory: /
+    schedule: {interval: weekly}
+    groups:
+      patches: {update-types: [patch]}
+    ignore:
+      # The platform stays on a Quarkus with long-term support, and on the lines of the libraries that it brings.
+      - dependency-name: io.quarkus*
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      - dependency-name: io.netty:*
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      - dependency-name: io.vertx:*
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      - dependency-name: com.fasterxml.jackson*
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      - dependency-name: org.hibernate*
+        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+  - package-ecosystem: npm
+    directories: [/web, /perf/artillery]
+    schedule: {interval: weekly}
+    groups:
+      patches: {update-types: [patch]}
+    ignore:
+      # The build takes these from Maven Central. They follow web/pom.xml, and a test compares the two.
+      - dependency-name: preact
+      - dependency-name: marked
+      - dependency-name: esbuild
+  - package-ecosystem: pip
+    directory: /e2e/src/test/resources/strangers
+    schedule: {interval: weekly}
+  - package-ecosystem: docker
+    directories: ['/*-service', /gateway, /backup, /devstack]
+    schedule: {interval: weekly}
+  - package-ecosystem: docker-compose
+    directory: /
+    schedule: {interval: weekly}
+  - package-ecosystem: helm
+    directory: /helm/rechain-dao
+    schedule: {interval: weekly}
+  - package-ecosystem: github-actions
+    directory: /
+    schedule: {interval: weekly}
