@@ -1,4 +1,6 @@
 // Gives the mock the app's code for counting and hashing. Node cannot run TypeScript, so esbuild compiles it first.
+// A recount on the mock therefore shows only that the page works. unit/verify/earlier-votes.test.ts compares the
+// counting with that of the services.
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 

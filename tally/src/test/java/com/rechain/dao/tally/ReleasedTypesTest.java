@@ -7,6 +7,8 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -34,7 +36,7 @@ class ReleasedTypesTest {
         assertThat(releases())
                 .isNotEmpty()
                 .allSatisfy(release -> {
-                    List<String> released = Files.readAllLines(release.resolve(LIST));
+                    List<String> released = types(release);
                     assertThat(released)
                             .hasSizeGreaterThan(500)
                             .filteredOn(line -> !offered.contains(line))
@@ -45,7 +47,13 @@ class ReleasedTypesTest {
 
     private static List<Path> releases() throws IOException {
         try (Stream<Path> releases = Files.list(RELEASES)) {
-            return releases.filter(Files::isDirectory).toList();
+            return releases.filter(file -> file.toString().endsWith(".zip")).toList();
+        }
+    }
+
+    private static List<String> types(Path release) throws IOException {
+        try (FileSystem files = FileSystems.newFileSystem(release)) {
+            return Files.readAllLines(files.getPath(LIST));
         }
     }
 
