@@ -34,7 +34,7 @@ it("an author writes a proposal, and publishes it", async () => {
     .getByLabel("Text", { exact: true })
     .fill("They stand **empty** from October to April. The school would look after them, and bring them back clean.");
   // What was typed is there again after the browser was closed.
-  await page.waitForTimeout(1000);
+  await page.waitForFunction(() => JSON.stringify([localStorage, sessionStorage]).includes("bring them back clean"));
   await page.reload();
   await expect.poll(() => page.getByLabel("Title").inputValue()).toBe(name);
   for (const step of ["How should people vote?", "When, and by which rules?", "Is everything right?"]) {

@@ -33,6 +33,8 @@ class AccessIT {
                             List.of("PUBLIC", "PRIVATE"),
                             visibility -> space(cast, visibility, receiver.url() + "/hook"));
 
+            spaces.getLast().space().awaitExclusions();
+
             List<List<String>> differences = Parallel.map(areas, area -> differences(area, spaces));
 
             assertThat(differences.stream().flatMap(List::stream)).isEmpty();

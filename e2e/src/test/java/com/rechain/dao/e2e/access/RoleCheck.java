@@ -76,6 +76,11 @@ final class RoleCheck {
             return mustBeAllowed() ? request.isAllowedBy(reply) : isRefusedBy(reply);
         }
 
+        /** Only a refusal is sent again: what was wrongly allowed once has leaked. */
+        boolean awaitsItsTarget(Reply reply) {
+            return !isAnsweredBy(reply) && Set.of(401, 403, 404).contains(reply.status());
+        }
+
         private boolean isRefusedBy(Reply reply) {
             return refusals.contains(reply.status())
                     && (reply.status() != 409 || PERSONAL_CONFLICTS.contains(reply.text("code")));
@@ -175,9 +180,7 @@ final class RoleCheck {
     private Reply send(Attempt attempt, Person caller, Person owner) {
         Instant end = Instant.now().plus(UNTIL_SEEN);
         Reply reply = sendOnce(attempt.request(), caller, owner);
-        while (!attempt.isAnsweredBy(reply)
-                && (Set.of(401, 403, 404).contains(reply.status()) || !attempt.request().isChange())
-                && Instant.now().isBefore(end)) {
+        while (attempt.awaitsItsTarget(reply) && Instant.now().isBefore(end)) {
             LockSupport.parkNanos(PAUSE.toNanos());
             reply = sendOnce(attempt.request(), caller, owner);
         }

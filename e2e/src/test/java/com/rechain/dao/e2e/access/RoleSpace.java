@@ -6,6 +6,7 @@ import com.rechain.dao.e2e.support.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -88,6 +89,18 @@ final class RoleSpace {
         vote(cast.owner(), ended);
         Waiting.until(() -> cast.owner().get("/proposals/" + ended + "/result"), Reply::succeeded);
         awaitState(ended, "COMPLETED");
+    }
+
+    /** Waits until every service keeps those who were excluded out of this private space. */
+    void awaitExclusions() {
+        for (Role role : List.of(Role.REMOVED, Role.BANNED)) {
+            for (String route :
+                    List.of(path(""), "/proposals/" + open, "/proposals/" + open + "/tally")) {
+                Waiting.until(
+                        () -> cast.as(role).api().get(Person.path(route)),
+                        reply -> reply.status() == 404);
+            }
+        }
     }
 
     /** Registers another person with this role in the space. */

@@ -83,7 +83,8 @@ class BackupDrillIT {
         loseData();
         fleet.close();
         assertThat(program("restore", file(), "--replace")).as(log()).isZero();
-        fleet.start(Progress.SILENT);
+        fleet.start(Progress.FOR_TESTS);
+        Platform.awaitRecovery();
 
         assertThat(ended.result().body()).isEqualTo(result);
         assertThat(text(ended)).isEqualTo(proposal);

@@ -7,25 +7,27 @@ import com.rechain.dao.e2e.load.AcknowledgedBallots;
 import com.rechain.dao.e2e.load.Traffic;
 import com.rechain.dao.e2e.load.Traffic.Exchange;
 import com.rechain.dao.e2e.load.Traffic.Kind;
+import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.InjectsFaults;
+import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Kills a database, Redis or Kafka while members vote and read. No acknowledged ballot may be lost.
  */
-@Isolated("stops servers that other tests need")
+@InjectsFaults
 class BackingFaultsIT {
     private static final Duration RESTART = Duration.ofMinutes(5);
     private static final int MEMBERS = 6;
 
     // Ballots that were being written when the primary died are refused at their deadline.
-    private static final Duration LAST_REFUSAL = Suite.BALLOT_DEADLINE.plusSeconds(2);
+    private static final Duration LAST_REFUSAL = ShippedPlatform.BALLOT_DEADLINE.plusSeconds(2);
 
     @Test
     void votesAndReadsGoOnWithoutRedis() {
@@ -36,6 +38,7 @@ class BackingFaultsIT {
     void votesAndReadsGoOnWithoutKafkaAndEventsFollowLater() {
         assertNoRequestFailsWithout(Suite.get().backing().kafka());
 
+        Platform.awaitRecovery();
         // This vote only completes if the services receive all events.
         Community community = Community.of(1);
         Vote vote = community.openVote(Duration.ofMinutes(30), Community.UNTIL_DECIDED);

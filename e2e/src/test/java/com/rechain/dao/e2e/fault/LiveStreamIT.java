@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.InjectsFaults;
+import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.services.ServiceName;
@@ -13,11 +15,10 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The live streams of votes, while the servers behind them restart. */
 @SkippedInContainers
-@Isolated("stops servers that other tests need")
+@InjectsFaults
 class LiveStreamIT {
     private static final Duration RESTART = Duration.ofMinutes(5);
 
@@ -33,6 +34,7 @@ class LiveStreamIT {
             follower.awaitBallots(ballots);
             for (ServiceInstance instance : instances) {
                 restart(instance);
+                Platform.awaitRecovery();
                 vote.cast(voters.next(), Vote.FOR).orFail();
                 ballots++;
                 follower.awaitBallots(ballots);

@@ -6,6 +6,7 @@ import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
+import com.rechain.dao.e2e.support.InjectsFaults;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.services.ServiceName;
@@ -17,14 +18,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The readiness and liveness probes of the running services. */
 @SkippedInContainers
-@Isolated("stops servers that other tests need")
+@InjectsFaults
 class ProbesIT {
     private static final Duration RESTART = Duration.ofMinutes(5);
     private static final String READY = "/q/health/ready";

@@ -6,6 +6,7 @@ import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.InjectsFaults;
 import com.rechain.dao.e2e.support.Suite;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Clients read their own writes, however far the replica is behind. */
-@Isolated("stops the replica")
+@InjectsFaults
 class ReadYourWritesIT {
     private static final int PAIRS = Boolean.getBoolean("dao.backing.complete") ? 1_000 : 400;
     private static final int PAIRS_PER_FAULT = PAIRS / 4;

@@ -7,6 +7,7 @@ import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.devstack.process.ProcessSpec;
 import com.rechain.dao.e2e.observability.NewRelicStub.Invocation;
+import com.rechain.dao.e2e.support.TestCertificate;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.services.ServiceName;
 import com.rechain.dao.test.backing.SkippedInContainers;

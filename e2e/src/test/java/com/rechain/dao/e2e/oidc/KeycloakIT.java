@@ -10,6 +10,7 @@ import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.services.ServiceName;
 import com.rechain.dao.test.backing.SharedBacking;
 import java.net.URI;
@@ -72,7 +73,10 @@ class KeycloakIT {
             instance.server().start();
             instance.server().awaitReady(READY_LIMIT);
         }
-        anyone = ApiClient.of(URI.create(fleet.url())).trying(5);
+        anyone = ApiClient.of(URI.create(fleet.url()));
+        Waiting.until(
+                () -> anyone.get("/health").json().at("/services/user-service/status").asText(),
+                "UP"::equals);
     }
 
     private static FleetSettings withProvider(FleetSettings shipped, String issuer) {

@@ -60,8 +60,7 @@ record Association(UUID id, String name, SignedIn manager) {
 
     Reply sendsAgain(JsonNode invitation) {
         String id = invitation.path("id").asText();
-        // A refusal is an answer here, and not tried again.
-        return manager.api().trying(1).post(path() + "/invitations/" + id + "/resend", Map.of());
+        return manager.api().post(path() + "/invitations/" + id + "/resend", Map.of());
     }
 
     /** Lets the invitations look as if they had been sent an hour earlier. */

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,19 +22,23 @@ final class FirstJourney {
         this.newcomer = newcomer;
     }
 
-    /** The failure, or empty if everything worked. */
-    static Optional<String> on(URI platform) {
+    /**
+     * The failure, or empty if everything worked.
+     *
+     * @param voting instances of voting-service, of which each gets a first ballot
+     */
+    static Optional<String> on(URI platform, List<URI> voting) {
         try {
             ApiClient anyone = ApiClient.of(platform).trying(Platform.ATTEMPTS);
             new FirstJourney(SignedIn.register(anyone, Community.freshHandle(), Community.PASSWORD))
-                    .decide();
+                    .decide(voting);
             return Optional.empty();
         } catch (IllegalStateException | UncheckedIOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
-    private void decide() {
+    private void decide(List<URI> voting) {
         String space = post("/api/v1/spaces", Map.of("slug", newcomer.handle(), "name", "A space"));
         String proposal =
                 "/api/v1/proposals/"
@@ -55,6 +60,16 @@ final class FirstJourney {
                 () -> newcomer.api().get(proposal).orFail(),
                 reply -> reply.text("state").equals("ACTIVE"));
         newcomer.api().put(proposal + "/ballot", Map.of("choice", Vote.FOR)).orFail();
+        for (URI instance : voting) {
+            newcomer.api()
+                    .at(instance)
+                    .put(proposal + "/ballot", Map.of("choice", Vote.AGAINST))
+                    .orFail();
+            newcomer.api()
+                    .at(instance)
+                    .put(proposal + "/ballot", Map.of("choice", Vote.FOR))
+                    .orFail();
+        }
     }
 
     private String post(String path, Map<String, Object> body) {

@@ -54,7 +54,8 @@ public record Picture(String address) {
         }
     }
 
-    private static byte[] drawn() {
+    /** A picture as PNG. */
+    public static byte[] drawn() {
         BufferedImage image = new BufferedImage(WIDTH, HEIGHT, BufferedImage.TYPE_INT_RGB);
         Graphics2D pen = image.createGraphics();
         pen.setColor(Color.ORANGE);

@@ -1,9 +1,14 @@
 package com.rechain.dao.e2e.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.e2e.cluster.Release;
 import com.rechain.dao.e2e.compose.ComposeStack;
+import com.rechain.dao.e2e.settings.ShippedPlatform;
+import com.rechain.dao.services.ServiceName;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,10 +18,14 @@ import java.util.Optional;
 public final class Platform {
     private static final class Chosen {
         private static final URI URL = start();
-        private static final Optional<String> FIRST_FAILURE = FirstJourney.on(URL);
+        private static final Optional<String> FIRST_FAILURE =
+                FirstJourney.on(URL, votingInstances());
     }
 
-    static final int ATTEMPTS = 20;
+    /** How often a request is sent at the start, and while a test injects a fault. */
+    public static final int ATTEMPTS = 20;
+
+    private static final String NAME = System.getProperty("dao.platform", "processes");
 
     private Platform() {}
 
@@ -36,20 +45,40 @@ public final class Platform {
     }
 
     /**
-     * A client of the gateway without an account. It tries again for a while, because a busy
-     * machine is slow right after the start.
+     * A client of the gateway without an account, which sends each request once. Only under compose
+     * and on a cluster it tries again, because the tests there stop containers and nodes
+     * throughout.
      */
     public static ApiClient anyone() {
-        return ApiClient.of(url()).trying(ATTEMPTS);
+        return ApiClient.of(url()).trying(runsAsProcesses() ? 1 : ATTEMPTS);
+    }
+
+    /** Waits until the processes work again after a fault, so that the next test meets none. */
+    public static void awaitRecovery() {
+        ShippedPlatform.awaitHealthy(url());
+        assertThat(FirstJourney.on(url(), votingInstances()))
+                .as("the failure after a fault")
+                .isEmpty();
+    }
+
+    private static boolean runsAsProcesses() {
+        return NAME.equals("processes");
+    }
+
+    private static List<URI> votingInstances() {
+        return runsAsProcesses()
+                ? Suite.get().fleet().of(ServiceName.VOTING_SERVICE).stream()
+                        .map(instance -> URI.create(instance.url()))
+                        .toList()
+                : List.of();
     }
 
     private static URI start() {
-        String name = System.getProperty("dao.platform", "processes");
-        return switch (name) {
+        return switch (NAME) {
             case "processes" -> URI.create(Suite.get().fleet().url());
             case "compose" -> ComposeStack.get().url();
             case "cluster" -> Release.get().url();
-            default -> throw new IllegalArgumentException("There is no platform " + name);
+            default -> throw new IllegalArgumentException("There is no platform " + NAME);
         };
     }
 }

@@ -3,11 +3,11 @@ package com.rechain.dao.e2e.support;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.fleet.FleetSettings;
+import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.services.ServiceName;
 import com.rechain.dao.test.backing.SharedBacking;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
@@ -21,9 +21,6 @@ public final class Suite {
 
     /** The handle of the account that operates the platform, once it is registered. */
     public static final String OPERATOR = "first-operator";
-
-    /** Ballots that are not stored within this time are refused. */
-    public static final Duration BALLOT_DEADLINE = Duration.ofMillis(2_500);
 
     /** So low that only traces with a specially chosen id are recorded. */
     private static final String SAMPLE_RATIO = "0.0001";
@@ -57,6 +54,11 @@ public final class Suite {
         return platform.fleet();
     }
 
+    /** See {@link ShippedPlatform#anotherGateway}. */
+    public ServiceInstance anotherGateway(String options) {
+        return platform.anotherGateway(options);
+    }
+
     /** The folder of uploaded files. */
     public Path files() {
         return fleet().instances().stream()
@@ -87,20 +89,15 @@ public final class Suite {
                         state,
                         shipped ->
                                 Boolean.getBoolean(PLAIN)
-                                        ? patient(shipped)
-                                        : withDoubles(patient(shipped), collector));
+                                        ? forManyPeople(shipped)
+                                        : withDoubles(forManyPeople(shipped), collector));
         Runtime.getRuntime().addShutdownHook(new Thread(platform::close));
         platform.start();
         return new Suite(backing, platform, collector);
     }
 
-    private static FleetSettings patient(FleetSettings shipped) {
+    private static FleetSettings forManyPeople(FleetSettings shipped) {
         return shipped.withInstances(ServiceName.VOTING_SERVICE, 2)
-                .withVariable(
-                        ServiceName.VOTING_SERVICE,
-                        "DAO_BALLOTS_DEADLINE",
-                        BALLOT_DEADLINE.toString())
-                .withVariable(ServiceName.VOTING_SERVICE, "DAO_CLOSING_GRACE", "PT4S")
                 .withVariable(ServiceName.USER_SERVICE, "DAO_PASSWORDS_MEMORY_KIB", "256");
     }
 

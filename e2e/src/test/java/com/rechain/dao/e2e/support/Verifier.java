@@ -9,6 +9,7 @@ import com.rechain.dao.test.folder.DaoRoot;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Runs the verifier as an auditor does: as one jar, with the address of a proposal's page. */
 public final class Verifier {
@@ -28,12 +29,27 @@ public final class Verifier {
 
     /** Checks that a vote from before the log is counted again to its result. */
     public static void assertNotLogged(String platform, String proposalId, String token) {
+        assertThat(output(platform, proposalId, token))
+                .contains("NOT LOGGED")
+                .doesNotContain("WRONG");
+    }
+
+    /** Checks that the log proves the result of a vote. */
+    public static void assertVerified(
+            String platform, String proposalId, String token, String... options) {
+        assertThat(output(platform, proposalId, token, options))
+                .contains("VERIFIED")
+                .doesNotContain("WRONG");
+    }
+
+    private static String output(
+            String platform, String proposalId, String token, String... options) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
-        String[] address = {platform + "/p/" + proposalId};
-
-        assertThatCode(() -> VerifyMain.run(address, token, out, out)).doesNotThrowAnyException();
-
-        assertThat(output.toString(UTF_8)).contains("NOT LOGGED").doesNotContain("WRONG");
+        String[] words =
+                Stream.concat(Stream.of(platform + "/p/" + proposalId), Stream.of(options))
+                        .toArray(String[]::new);
+        assertThatCode(() -> VerifyMain.run(words, token, out, out)).doesNotThrowAnyException();
+        return output.toString(UTF_8);
     }
 }

@@ -7,14 +7,12 @@ import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.embedded.EmbeddedBacking;
-import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.workspace.Workspace;
 import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.e2e.support.Verifier;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.services.Schema;
-import com.rechain.dao.services.ServiceName;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,8 +53,8 @@ final class ReleasedPlatform implements AutoCloseable {
 
     private ReleasedPlatform(EmbeddedBacking backing, Path state) {
         this.backing = backing;
-        services = new ShippedPlatform(backing, state, ReleasedPlatform::patient);
-        anyone = ApiClient.of(URI.create(services.fleet().url())).trying(5);
+        services = new ShippedPlatform(backing, state, shipped -> shipped);
+        anyone = ApiClient.of(URI.create(services.fleet().url()));
     }
 
     /** Starts the services on the data of {@code version}. */
@@ -70,19 +68,13 @@ final class ReleasedPlatform implements AutoCloseable {
                         new Binaries(new Workspace(DaoRoot.path()).binaries()));
         ReleasedPlatform platform = new ReleasedPlatform(backing, state);
         Runtime.getRuntime().addShutdownHook(new Thread(platform::close));
-        backing.start(Progress.SILENT);
+        backing.start(Progress.FOR_TESTS);
         for (Schema schema : RELEASED) {
             platform.load(version, schema);
         }
         platform.keepRows();
         platform.services.start();
         return platform;
-    }
-
-    /** These tests check the data, not the response times of a busy machine. */
-    private static FleetSettings patient(FleetSettings shipped) {
-        return shipped.withVariable(ServiceName.GATEWAY, "DAO_GATEWAY_DEADLINE_ATTEMPT", "PT25S")
-                .withVariable(ServiceName.GATEWAY, "DAO_GATEWAY_DEADLINE_ANSWER", "PT30S");
     }
 
     PlatformDatabases stores() {
@@ -94,7 +86,7 @@ final class ReleasedPlatform implements AutoCloseable {
         return Objects.requireNonNull(rows.get(what));
     }
 
-    /** A client without an account. It retries as {@code Retry-After} says. */
+    /** A client without an account. */
     ApiClient anyone() {
         return anyone;
     }

@@ -29,7 +29,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class EventDispatcher {
     private static final Logger LOG = Logger.getLogger(EventDispatcher.class);
-    private static final int TRIES = 5;
+    static final int TRIES = 5;
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 1_000;
 

@@ -17,6 +17,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -118,11 +120,17 @@ class InboxIT {
         writeAndAwait(first);
         UUID note = Ids.next();
         UUID event = Ids.next();
+        Logger log = Logger.getLogger(EventDispatcher.class.getName());
+        AtomicInteger failures = new AtomicInteger();
+        log.setFilter(line ->
+                !line.getMessage().startsWith("Failed to apply") || failures.incrementAndGet() > 0);
         backing.primary().server().kill();
         try {
             send(event, note, NoteHandler.TYPE, "{\"title\":\"late\"}");
-            await().during(Duration.ofSeconds(2)).atMost(LIMIT).until(() -> true);
+            // More often than an event is tried after a failure of another kind.
+            await().atMost(LIMIT).until(() -> failures.get() > EventDispatcher.TRIES);
         } finally {
+            log.setFilter(null);
             backing.primary().server().start();
             backing.primary().server().awaitReady();
         }

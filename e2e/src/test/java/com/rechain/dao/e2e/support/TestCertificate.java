@@ -1,4 +1,4 @@
-package com.rechain.dao.e2e.observability;
+package com.rechain.dao.e2e.support;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,10 +12,10 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /** A self-signed certificate for localhost, created with the JDK's keytool. */
-record TestCertificate(Path folder) {
-    private static final String PASSWORD = "changeit";
+public record TestCertificate(Path folder) {
+    public static final String PASSWORD = "changeit";
 
-    static TestCertificate in(Path folder) throws IOException, InterruptedException {
+    public static TestCertificate in(Path folder) throws IOException, InterruptedException {
         TestCertificate made = new TestCertificate(folder);
         made.keytool(
                 "-genkeypair",
@@ -32,11 +32,11 @@ record TestCertificate(Path folder) {
     }
 
     /** The certificate that clients must trust. */
-    Path pem() {
+    public Path pem() {
         return folder.resolve("ca.pem");
     }
 
-    SSLContext context() {
+    public SSLContext context() {
         try (InputStream file = Files.newInputStream(keys())) {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(file, PASSWORD.toCharArray());
@@ -50,7 +50,8 @@ record TestCertificate(Path folder) {
         }
     }
 
-    private Path keys() {
+    /** The key and the certificate, as PKCS#12. */
+    public Path keys() {
         return folder.resolve("keys.p12");
     }
 
