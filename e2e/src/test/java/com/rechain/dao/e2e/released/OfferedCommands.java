@@ -4,6 +4,7 @@ import com.rechain.dao.backup.BackupMain;
 import com.rechain.dao.devstack.cli.Dao;
 import com.rechain.dao.e2e.support.Command;
 import com.rechain.dao.perf.bench.Bench;
+import com.rechain.dao.perf.chaos.ChaosCommand;
 import com.rechain.dao.perf.cli.Perf;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +36,10 @@ final class OfferedCommands {
         commands.addScript(Command.of("sh", "dao", "help").run());
         commands.add("./dao perf", new CommandLine(Perf.class));
         commands.add("./dao bench", new CommandLine(Bench.class));
+        commands.add("./dao chaos", new CommandLine(ChaosCommand.class));
+        commands.add("./dao verify", quoted("verify/VerifyOptions.java", "--[a-z-]+"));
+        commands.add("./dao secret", quoted("verify/SecretMain.java", "vote|open"));
+        commands.add("./dao tally", quoted("cli", "--[a-z-]+"));
         CommandLine backup = new CommandLine(BackupMain.class);
         commands.add(backup.getCommandName(), backup);
         return commands.offered;
@@ -65,6 +70,21 @@ final class OfferedCommands {
     private void add(String name, Set<String> flags) {
         offered.add(name);
         flags.forEach(flag -> offered.add(name + " " + flag));
+    }
+
+    /** The string literals of this form in sources of tally, which reads its arguments itself. */
+    private static Set<String> quoted(String sources, String form) {
+        Path path =
+                ProjectFiles.ROOT
+                        .resolve("tally/src/main/java/com/rechain/dao/tally")
+                        .resolve(sources);
+        return ProjectFiles.below(path, ".java").stream()
+                .flatMap(file ->
+                        Pattern.compile("\"(" + form + ")\"")
+                                .matcher(ProjectFiles.text(file))
+                                .results())
+                .map(literal -> literal.group(1))
+                .collect(Collectors.toSet());
     }
 
     /** The flags in the code that reads them without picocli, outside of help and comments. */

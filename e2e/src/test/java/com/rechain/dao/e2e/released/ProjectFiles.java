@@ -63,7 +63,8 @@ public final class ProjectFiles {
     /** Reads JSON or YAML. */
     public static JsonNode tree(Path file) {
         try {
-            return (file.toString().endsWith(".json") ? JSON : YAML).readTree(file.toFile());
+            return (file.toString().endsWith(".json") ? JSON : YAML)
+                    .readTree(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,6 +3,9 @@ package com.rechain.dao.e2e.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,26 +14,42 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A released version: its folder {@code contracts/released/<commit>}. A part that is missing or
- * empty fails the test that asks for it, because a comparison with nothing always passes.
+ * A released version: the files in {@code contracts/released/<commit>.zip}. A part that is missing
+ * or empty fails the test that asks for it, because a comparison with nothing always passes.
+ *
+ * @param folder the root of the ZIP file
  */
-record Release(Path folder) {
+public record Release(String commit, Path folder) {
     /** For {@code @MethodSource}. */
     static final String ALL = "com.rechain.dao.e2e.released.Release#all";
 
+    private static final Path FOLDER = ProjectFiles.CONTRACTS.resolve("released");
+    private static final List<Release> OPENED =
+            ProjectFiles.below(FOLDER, ".zip").stream().sorted().map(Release::open).toList();
+
     static List<Release> all() {
-        return ProjectFiles.list(ProjectFiles.CONTRACTS.resolve("released")).stream()
-                .filter(Files::isDirectory)
-                .map(Release::new)
-                .toList();
+        return OPENED;
     }
 
-    String commit() {
-        return folder.getFileName().toString();
+    public static Release of(String commit) {
+        return OPENED.stream()
+                .filter(release -> release.commit.equals(commit))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Release open(Path zip) {
+        try {
+            return new Release(
+                    zip.getFileName().toString().replace(".zip", ""),
+                    FileSystems.newFileSystem(zip).getPath("/"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The files in a folder of this release. */
-    List<Path> files(String part) {
+    public List<Path> files(String part) {
         assertThat(folder.resolve(part)).isNotEmptyDirectory();
         return ProjectFiles.list(folder.resolve(part));
     }
@@ -63,7 +82,7 @@ record Release(Path folder) {
     }
 
     private Set<Map.Entry<String, JsonNode>> corrections(String subject) {
-        Path file = folder.resolve("corrections.yaml");
+        Path file = FOLDER.resolve(commit + ".corrections.yaml");
         return Files.exists(file) ? ProjectFiles.tree(file).path(subject).properties() : Set.of();
     }
 

@@ -21,7 +21,10 @@ class ReleasedContractsTest {
         for (Path file : release.files("openapi")) {
             JsonNode before = ProjectFiles.tree(file);
             assertThat(before.path("paths")).as("routes in %s", file).isNotEmpty();
-            Path now = ProjectFiles.CONTRACTS.resolve("openapi").resolve(file.getFileName());
+            Path now =
+                    ProjectFiles.CONTRACTS
+                            .resolve("openapi")
+                            .resolve(file.getFileName().toString());
             if (Files.exists(now)) {
                 breaches.addAll(new ApiCompatibility(before, ProjectFiles.tree(now)).breaches());
             } else {
@@ -37,7 +40,8 @@ class ReleasedContractsTest {
     void everyEventIsCompatible(Release release) {
         List<String> breaches = new ArrayList<>();
         for (Path file : release.files("events")) {
-            Path now = ProjectFiles.CONTRACTS.resolve("events").resolve(file.getFileName());
+            Path now =
+                    ProjectFiles.CONTRACTS.resolve("events").resolve(file.getFileName().toString());
             if (Files.exists(now)) {
                 breaches.addAll(compare(Direction.READ, file, now));
                 // Events that were sent long ago are still read.

@@ -26,6 +26,7 @@ final class BackupFile {
     /** The name under which the stored files appear as a table: file_id, name, content as hex. */
     static final String FILES = "files";
 
+    private static final String NEWEST = "685fd273";
     private static final Pattern TABLE = Pattern.compile("(\\w+)/(\\w+)\\.sql");
     private static final Pattern FILE = Pattern.compile("files/files/([^/]+)/(.+)");
     private static final Set<String> ABOUT_THE_BACKUP = Set.of("manifest.json", "checksums.txt");
@@ -50,6 +51,15 @@ final class BackupFile {
             assertThat(backups).as("backups in %s", folder).isNotEmpty();
             return backups;
         }
+    }
+
+    /**
+     * The backups that this run restores: the newest, or with {@code -Ddao.releases=older} the
+     * others.
+     */
+    static List<BackupFile> due() throws IOException {
+        boolean older = "older".equals(System.getProperty("dao.releases"));
+        return all().stream().filter(backup -> backup.toString().equals(NEWEST) != older).toList();
     }
 
     Path path() {

@@ -20,13 +20,13 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The backup of each released version is restored, and the API shows all of it. It needs the
- * embedded servers: the backups come from MariaDB, and the restore refuses to load them into MySQL.
+ * The backup of a released version is restored, and the API shows all of it. It needs the embedded
+ * servers: the backups come from MariaDB, and the restore refuses to load them into MySQL.
  */
 @SkippedInContainers
 @Isolated("starts a platform of its own")
 @ParameterizedClass
-@MethodSource("com.rechain.dao.e2e.released.backup.BackupFile#all")
+@MethodSource("com.rechain.dao.e2e.released.backup.BackupFile#due")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleasedBackupIT {
     private static RestoredPlatform platform;

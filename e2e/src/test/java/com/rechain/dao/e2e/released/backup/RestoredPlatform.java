@@ -1,5 +1,6 @@
 package com.rechain.dao.e2e.released.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +18,7 @@ import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.services.ServiceName;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,7 +26,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +41,13 @@ final class RestoredPlatform implements AutoCloseable {
     static final String OPERATOR = "nora";
 
     private static final String DEMO_PASSWORD = "seven gulls on a quiet pier";
+
+    /**
+     * The platforms that write backups for this test run with it. It seals keys of secret votes.
+     */
+    private static final String INTERNAL_SECRET =
+            Base64.getEncoder().encodeToString("this test value protects nothing".getBytes(UTF_8));
+
     private static final String SHARE_PASSWORD =
             """
             UPDATE credential c
@@ -55,10 +66,12 @@ final class RestoredPlatform implements AutoCloseable {
     private final Map<String, SignedIn> signedIn = new HashMap<>();
     private final Map<String, Reply> replies = new HashMap<>();
 
-    RestoredPlatform(BackupFile backup, Path state) {
+    RestoredPlatform(BackupFile backup, Path state) throws IOException {
         this.backup = backup;
         this.state = state;
         files = state.resolve("media");
+        Files.writeString(
+                state.resolve("secrets.properties"), "internal=" + INTERNAL_SECRET + "\n");
         Binaries binaries = new Binaries(new Workspace(DaoRoot.path()).binaries());
         backing = new EmbeddedBacking(state, BackingPorts.free(), binaries);
         services =
@@ -68,18 +81,19 @@ final class RestoredPlatform implements AutoCloseable {
                         shipped ->
                                 shipped.withVariable(
                                         ServiceName.USER_SERVICE, "DAO_OPERATORS", OPERATOR));
-        anyone = ApiClient.of(URI.create(services.fleet().url())).trying(10);
+        anyone = ApiClient.of(URI.create(services.fleet().url()));
     }
 
     /** Restores the backup to empty servers as {@code ./dao restore} does, and starts. */
     void start() throws IOException, SQLException {
-        backing.start(Progress.SILENT);
+        backing.start(Progress.FOR_TESTS);
         Path log = state.resolve("restore.log");
         int exitCode =
                 new BackupProgram(DaoRoot.path(), backing, files)
                         .run(Redirect.to(log.toFile()), "restore", backup.path().toString());
         assertThat(exitCode).as(Files.readString(log)).isZero();
         sharePassword();
+        letTrusteesComeLate();
         services.start();
     }
 
@@ -93,6 +107,15 @@ final class RestoredPlatform implements AutoCloseable {
 
     ApiClient anyone() {
         return anyone;
+    }
+
+    /** Writes a file for a command, and returns its path. */
+    String save(String name, String text) {
+        try {
+            return Files.writeString(state.resolve(name), text).toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Signs in, or returns the session of an earlier call. */
@@ -140,6 +163,17 @@ final class RestoredPlatform implements AutoCloseable {
     public void close() {
         services.close();
         backing.close();
+    }
+
+    /** Trustees have 14 days from the end of a vote, and the test must hold on any later day. */
+    private void letTrusteesComeLate() throws SQLException {
+        if (backup.tables().contains("voting.secret_election")) {
+            try (Connection connection =
+                            backing.primary().connect(backing.primary().admin(), "voting");
+                    Statement sql = connection.createStatement()) {
+                sql.executeUpdate("UPDATE secret_election SET open_within_days = 36500");
+            }
+        }
     }
 
     /** The passwords of accounts outside the demo are not known, so they get that of the demo. */

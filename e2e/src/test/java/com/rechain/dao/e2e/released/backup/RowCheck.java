@@ -16,7 +16,9 @@ record RowCheck(String table, BiConsumer<RestoredPlatform, Row> check) {
                         AccountChecks.ALL,
                         SpaceChecks.ALL,
                         ProposalChecks.ALL,
+                        SecretVoteChecks.ALL,
                         VoteChecks.ALL,
+                        LogChecks.ALL,
                         NotificationChecks.ALL,
                         FileChecks.ALL)
                 .flatMap(List::stream)

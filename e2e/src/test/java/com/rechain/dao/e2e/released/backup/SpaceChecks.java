@@ -17,7 +17,8 @@ final class SpaceChecks {
                     new RowCheck("users.delegation_part", SpaceChecks::delegate),
                     new RowCheck("users.invitation", SpaceChecks::invitation),
                     new RowCheck("users.join_request", SpaceChecks::joinRequest),
-                    new RowCheck("users.removal", SpaceChecks::removal));
+                    new RowCheck("users.removal", SpaceChecks::removal),
+                    new RowCheck("users.change_entry", SpaceChecks::change));
 
     private SpaceChecks() {}
 
@@ -106,7 +107,16 @@ final class SpaceChecks {
         }
     }
 
-    private static JsonNode read(RestoredPlatform platform, Row row, String path) {
+    private static void change(RestoredPlatform platform, Row row) {
+        JsonNode shown = row.findIn(list(platform, row, "/changes"), "id");
+        row.assertShownAs(
+                shown, "kind", "changedAt", "changedBy", "proposalId", "userId=account_id");
+        if (!row.is("kind", "RULES")) {
+            row.assertShownAs(shown, "before=value_before", "after=value_after");
+        }
+    }
+
+    static JsonNode read(RestoredPlatform platform, Row row, String path) {
         String space = row.text("space_id");
         return platform.get(platform.ownerOf(space), "/spaces/" + space + path).json();
     }

@@ -14,6 +14,9 @@ final class UnreadTables {
                     "inbox", "Ids of events that were applied; no route shows them.",
                     "idempotency_key", "Responses for retries; they expire within days.");
 
+    private static final String IN_ARCHIVES =
+            "Part of the archives that LogChecks and SecretVoteChecks verify.";
+
     private static final Map<String, String> OTHERS =
             Map.ofEntries(
                     Map.entry("users.refresh_token", "Only hashes; the tokens are not known."),
@@ -38,6 +41,16 @@ final class UnreadTables {
                     Map.entry(
                             "voting.voter_space",
                             "An index for pending votes, and those of a backup end."),
+                    Map.entry("voting.log_entry", IN_ARCHIVES),
+                    Map.entry("voting.log_node", IN_ARCHIVES),
+                    Map.entry("voting.secret_ballot", IN_ARCHIVES),
+                    Map.entry("voting.secret_credential", IN_ARCHIVES),
+                    Map.entry("voting.secret_decryption", IN_ARCHIVES),
+                    Map.entry(
+                            "notifications.known_space_name",
+                            "Names for the notifications of former members, which are read."),
+                    Map.entry(
+                            "notifications.mail_sending", "The pace of mails; no route shows it."),
                     Map.entry("notifications.installation", "How far the service has caught up."),
                     Map.entry("notifications.member", "A copy, to find recipients; see NewVote."),
                     Map.entry(

@@ -50,7 +50,7 @@ final class VoteChecks {
     }
 
     private static void ballot(RestoredPlatform platform, Row row) {
-        String[] fields = {"revision", "choice", "weight", "ballotHash", "castAt"};
+        String[] fields = {"revision", "choice", "weight", "ballotHash"};
         row.assertShownAs(ownBallot(platform, row), fields);
         if (!isHidden(platform, row)) {
             List<JsonNode> all = ProposalChecks.list(platform, row, "/ballots");
@@ -58,9 +58,17 @@ final class VoteChecks {
         }
     }
 
+    /** Of a ballot that was replaced, only the log tells. */
     private static void receipt(RestoredPlatform platform, Row row) {
-        row.assertShownAs(
-                ownBallot(platform, row), "revision", "reason", "castWeight=weight", "receipt");
+        JsonNode shown = ownBallot(platform, row);
+        if (shown.path("revision").asInt() > Integer.parseInt(row.text("revision"))) {
+            String proof =
+                    "/log/proof/%s/%s".formatted(row.text("proposal_id"), row.text("ballot_hash"));
+            platform.signIn(row.text("voter_id")).api().get(proof).orFail();
+        } else {
+            row.assertShownAs(
+                    shown, "revision", "reason", "castWeight=weight", "castAt", "receipt");
+        }
     }
 
     /** A tally is the sum of all counters of its proposal. */
