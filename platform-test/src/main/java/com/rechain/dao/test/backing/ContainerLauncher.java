@@ -23,7 +23,7 @@ final class ContainerLauncher {
         Folders.delete(state);
         BackingPorts ports = BackingPorts.free();
         BackingServices backing = ContainerBacking.temporary(state, ports);
-        backing.start(Progress.SILENT);
+        backing.start(Progress.FOR_TESTS);
         described.accept(EmbeddedLauncher.describe(state, ports));
         return backing;
     }

@@ -1,9 +1,11 @@
 package com.rechain.dao.test.contract;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.test.folder.DaoRoot;
 import io.quarkus.test.junit.callback.QuarkusTestBeforeEachCallback;
 import io.quarkus.test.junit.callback.QuarkusTestMethodContext;
 import io.restassured.RestAssured;
+import io.restassured.config.RestAssuredConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -13,10 +15,12 @@ import org.eclipse.microprofile.config.ConfigProvider;
  * service, so that tests do not have to do it.
  */
 public final class ResponseContractCallback implements QuarkusTestBeforeEachCallback {
+    private static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
 
     @Override
     public void beforeEach(QuarkusTestMethodContext context) {
         CompiledJsonPaths.install();
+        spareWork();
         if (RestAssured.filters().stream().anyMatch(ResponseContract.class::isInstance)) {
             return;
         }
@@ -27,5 +31,18 @@ public final class ResponseContractCallback implements QuarkusTestBeforeEachCall
         if (Files.exists(contract)) {
             RestAssured.filters(ResponseContract.of(contract));
         }
+    }
+
+    /**
+     * REST Assured would search the class path for Jackson's modules for each body, and indent each
+     * body for a log that only a failure prints.
+     */
+    private static void spareWork() {
+        RestAssuredConfig config = RestAssured.config();
+        RestAssured.config =
+                config.logConfig(config.getLogConfig().enablePrettyPrinting(false))
+                        .objectMapperConfig(
+                                config.getObjectMapperConfig()
+                                        .jackson2ObjectMapperFactory((_, _) -> JSON));
     }
 }

@@ -26,6 +26,9 @@ final class RecordedStatements {
             Pattern.compile(
                     "(?i)^\\s*(?:select|insert|update|delete|replace)\\b.*", Pattern.DOTALL);
     private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
+    // Texts that need no second look. Finding the shape costs more than running most statements.
+    private static final Set<String> SETTLED = ConcurrentHashMap.newKeySet();
+    private static final int MAX_SETTLED = 5_000;
     // A batch of a thousand rows has the same shape as one row, and is too long for regular
     // expressions.
     private static final int LONGEST = 20_000;
@@ -41,7 +44,7 @@ final class RecordedStatements {
 
     static void seen(String whole, BindValue... all) {
         String sql = StatementText.first(whole);
-        if (sql.length() > LONGEST) {
+        if (sql.length() > LONGEST || SETTLED.contains(sql)) {
             return;
         }
         // If the driver has joined a batch into one text, the first statement is recorded for all.
@@ -51,11 +54,18 @@ final class RecordedStatements {
                         : Arrays.copyOf(all, (int) sql.chars().filter(c -> c == '?').count());
         String shape = StatementShape.of(sql);
         if (!ROWS.matcher(sql).matches() || SEEN.contains(shape)) {
+            settle(sql);
             return;
         }
         Optional<String> site = site();
         if (site.filter(name -> !isTest(name)).isPresent() && SEEN.add(shape)) {
             write(line(sql, shape, site.get(), parameters));
+        }
+    }
+
+    private static void settle(String sql) {
+        if (SETTLED.size() < MAX_SETTLED) {
+            SETTLED.add(sql);
         }
     }
 

@@ -9,7 +9,9 @@ import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.test.folder.DaoRoot;
 import com.rechain.dao.test.folder.RunFolder;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -26,10 +28,21 @@ public final class EmbeddedLauncher {
         Path state = RunFolder.create();
         BackingPorts ports = BackingPorts.free();
         EmbeddedBacking backing = backing(state, ports);
-        backing.start(Progress.SILENT);
+        backing.start(Progress.FOR_TESTS);
+        skipFlushes(backing);
         delayReplica(backing);
         described.accept(describe(state, ports));
         return backing;
+    }
+
+    /** Commits still survive a killed server. Only a crash of the machine would lose them. */
+    private static void skipFlushes(BackingServices backing) {
+        try (Connection primary = backing.primary().connect();
+                Statement sql = primary.createStatement()) {
+            sql.execute("SET GLOBAL innodb_flush_log_at_trx_commit = 2, GLOBAL sync_binlog = 0");
+        } catch (SQLException e) {
+            throw new IllegalStateException("Failed to configure the primary", e);
+        }
     }
 
     /**

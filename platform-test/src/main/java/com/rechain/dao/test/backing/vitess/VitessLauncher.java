@@ -24,7 +24,7 @@ public final class VitessLauncher {
         BackingPorts ports = BackingPorts.free();
         int[] proxies = Ports.free(2);
         VitessBacking backing = backing(new ProxyPorts(proxies[0], proxies[1]), state, ports);
-        backing.start(Progress.SILENT);
+        backing.start(Progress.FOR_TESTS);
         described.accept(
                 proxies[0] + "|" + proxies[1] + "|" + EmbeddedLauncher.describe(state, ports));
         return backing;

@@ -18,6 +18,7 @@ import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
 import com.rechain.dao.user.support.signin.SoftAuthenticator;
 import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "users"))
-@WithTestResource(FakePartsResource.class)
+@WithTestResource(value = FakePartsResource.class, scope = TestResourceScope.GLOBAL)
 @SkippedInContainers
 class ArchiveIT {
     private static final String DATA = "/api/v1/users/me/data";

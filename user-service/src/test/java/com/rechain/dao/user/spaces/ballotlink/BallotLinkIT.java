@@ -18,6 +18,7 @@ import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
 import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "users"))
-@WithTestResource(FakePartsResource.class)
+@WithTestResource(value = FakePartsResource.class, scope = TestResourceScope.GLOBAL)
 class BallotLinkIT {
     BackingServices backing;
     FakeParts services;

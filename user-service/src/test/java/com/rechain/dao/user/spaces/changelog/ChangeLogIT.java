@@ -16,6 +16,7 @@ import com.rechain.dao.user.spaces.membership.DecidedRoles;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.SpaceSettings;
 import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "users"))
-@WithTestResource(FakePartsResource.class)
+@WithTestResource(value = FakePartsResource.class, scope = TestResourceScope.GLOBAL)
 class ChangeLogIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
 

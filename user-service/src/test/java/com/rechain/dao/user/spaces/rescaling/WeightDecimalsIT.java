@@ -32,6 +32,7 @@ import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -53,7 +54,7 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "users"))
-@WithTestResource(FakePartsResource.class)
+@WithTestResource(value = FakePartsResource.class, scope = TestResourceScope.GLOBAL)
 @SkippedInContainers
 class WeightDecimalsIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
