@@ -133,6 +133,16 @@
             </properties>
         </profile>
         <profile>
+            <!-- The step "java" of ./dao test only compiles this module, for e2e. The step "tools" checks and tests it. -->
+            <id>without-tools</id>
+            <properties>
+                <skipTestCompile>true</skipTestCompile>
+                <skipUnitTests>true</skipUnitTests>
+                <mdep.analyze.skip>true</mdep.analyze.skip>
+                <spotless.check.skip>true</spotless.check.skip>
+            </properties>
+        </profile>
+        <profile>
             <!-- The load lab measures with /proc. -->
             <id>not-linux</id>
             <activation>

@@ -5,8 +5,6 @@ import { defineConfig } from "vitest/config";
 const reports = process.env.DAO_REPORTS;
 
 const browsers = {
-  // As for the tests in Java. The summary of `./dao test` names the test as unstable.
-  retry: process.env.CI ? 1 : 0,
   // These limits only end a test that hangs. They must hold on a slow and busy machine.
   testTimeout: 300_000,
   hookTimeout: 120_000,
@@ -47,7 +45,8 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { ...browsers, name: "platform", include: ["test/platform/*.journey.ts"], fileParallelism: false },
+        // Two at a time, so that one works while the other waits for a mail or for the end of a vote.
+        test: { ...browsers, name: "platform", include: ["test/platform/*.journey.ts"], maxWorkers: 2 },
       },
     ],
   },

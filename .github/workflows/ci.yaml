@@ -20,26 +20,26 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: ['', --integration, --browser, --containers --sample, --compose]
+        steps: ['', --integration, --tools --releases, --browser, --containers --sample, --compose]
     env:
       CHROMIUM: /usr/bin/google-chrome
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: '25'
           cache: maven
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
-          node-version: '20'
+          node-version: '24'
       - run: >-
           sudo apt-get update && sudo DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends
-          imagemagick libvips42t64 nginx-light postfix prometheus prometheus-alertmanager shellcheck
+          haproxy imagemagick libvips42t64 nginx-light postfix prometheus prometheus-alertmanager shellcheck
       - run: ./dao test --strict ${{ matrix.steps }}
       - name: keep the logs and reports of a failure
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: reports-${{ strategy.job-index }}
           path: |

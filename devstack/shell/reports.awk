@@ -1,5 +1,5 @@
 # Reads JUnit reports of Maven and Vitest. Prints a line for each test, with tabs between its outcome, the variable
-# "part", and the name of the test or the reason why it did not run.
+# "part", and the name of the test or the reason why it did not run. Each class also gets a line with its seconds.
 #
 # A test that its own annotation switches off is "skipped". One that gives up because the machine lacks something, by an
 # assumption, is "left-out".
@@ -20,7 +20,13 @@ function end_test() {
 # What a test has printed may look like a report.
 quoted { if (/\]\]>/) quoted = 0; next }
 
-/^[ \t]*<testsuite / { suite = attribute("name"); is_empty = 1 }
+/^[ \t]*<testsuite / {
+    suite = attribute("name")
+    is_empty = 1
+    short = suite
+    if (short !~ /\//) sub(/.*\./, "", short)
+    if (attribute("time") != "") printf "seconds\t%s\t%s %s\n", part, attribute("time"), short
+}
 # Maven reports no test of a class that gives up in @BeforeAll.
 /^[ \t]*<\/testsuite>/ && is_empty {
     end_test()

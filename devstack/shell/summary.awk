@@ -13,7 +13,7 @@ function show(heading, title) {
 }
 
 { count[$1]++; kind = $1; sub(/^test-/, "", kind) }
-kind != "ok" && kind != "passed" { note(kind, $2 ": " $3) }
+kind != "ok" && kind != "passed" && kind != "seconds" { note(kind, $2 ": " $3) }
 
 END {
     passed = count["test-passed"] + count["test-unstable"]
@@ -21,9 +21,10 @@ END {
     # Options for Maven may choose no test in some groups, but not in all.
     if (!count["ok"] && !noted["failed"] || count["empty"] && !passed) note("failed", "no test has run")
     is_strict = strict == "true"
-    failed = noted["failed"] || (is_strict && noted["left-out"])
+    failed = noted["failed"] || (is_strict && (noted["left-out"] || noted["unstable"]))
     show("skipped", "Skipped, because they do not apply here:")
-    show("unstable", "Unstable, failed at first and passed when run again:")
+    show("excused", "Run again, because .ci/unstable-tests names them:")
+    show("unstable", "Passed only when run again" (is_strict ? ", which fails this run (--strict):" : ":"))
     show("left-out", is_strict ? "Left out, which fails this run (--strict):" : "Left out on this machine:")
     show("failed", "Failed:")
     printf "\nTook %s. The logs are target/tests-<name>.log.\n", took

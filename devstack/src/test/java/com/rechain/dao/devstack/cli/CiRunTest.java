@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "CI runs on Linux")
 class CiRunTest {
     private static final String PRESENT =
-            "mvn setsid ps curl shellcheck nginx postfix promtool amtool npm ssh-agent chromium firefox-esr docker k6 timeout";
+            "mvn setsid ps curl shellcheck nginx haproxy python3 node postfix promtool amtool npm ssh-agent chromium firefox-esr docker k6 timeout";
+    private static final String NO_TIME = "-1";
     private static final List<String> ALWAYS =
             List.of("test --strict", "test --strict --integration", "test --strict --web-journeys");
 
@@ -31,7 +32,14 @@ class CiRunTest {
         root = folder.resolve("clone");
         Files.copy(
                 Path.of("../.ci/run"), Files.createDirectories(root.resolve(".ci")).resolve("run"));
-        script(root.resolve("dao"), "echo \"$*\" >>calls");
+        Files.copy(Path.of("../.ci/heavy-steps"), root.resolve(".ci/heavy-steps"));
+        script(
+                root.resolve("dao"),
+                "echo \"$*\" >>calls; [ \"$2\" != --fault ] || { echo was acknowledged but is not stored; false; }");
+        script(
+                Files.createDirectories(root.resolve("e2e/src/test")).resolve("install-strangers"),
+                "true");
+        Files.createSymbolicLink(bin.resolve("grep"), TestCommandTest.onThePath("grep"));
         Path tests = Files.createDirectories(root.resolve("voting-service/src/test"));
         script(tests.resolve("install-log-peers"), "true");
         script(tests.resolve("install-belenios-tool"), "true");
@@ -41,6 +49,7 @@ class CiRunTest {
         for (String installer : List.of("apt-get", "micromamba", "go")) {
             script(bin.resolve(installer), "false");
         }
+        script(bin.resolve("node"), "echo v24.0.0");
         script(bin.resolve("dirname"), "echo \"${1%/*}\"");
         script(bin.resolve("convert"), "echo 'Version: ImageMagick 7'");
         script(
@@ -50,52 +59,78 @@ class CiRunTest {
 
     @ParameterizedTest
     @CsvSource({
-        "120, --pages --sample",
-        "121, --containers --sample",
-        "122, --pages --sample",
-        "123, --vitess --sample",
-        "125, --compose --jib --sample",
-        "127, --lab --sample",
-        "131, --slow"
+        "user-service/src/main/resources/db/V9.sql, --containers --sample",
+        "voting-service/src/main/java/BoxRows.java, --containers --sample",
+        "web/src/main.tsx, --pages --sample",
+        "gateway/Dockerfile, --compose --jib --sample",
+        "perf/k6/vote.js, --tools; --lab --sample",
+        "helm/rechain-dao/values.yaml web/src/main.tsx, --tools; --pages --sample",
+        "contracts/openapi/gateway.yaml tally/src/main/java/log/Tree.java, --strangers; --slow"
     })
-    void theNumberOfCommitsChoosesTheHeavyStep(int commits, String heavy) throws Exception {
-        assertThat(run(commits)).isZero();
+    void theChangedFilesChooseTheHeavyStep(String changed, String heavy) throws Exception {
+        assertThat(run(104, changed, NO_TIME)).isZero();
 
-        List<String> calls = Files.readAllLines(root.resolve("calls"));
-        assertThat(calls.subList(0, ALWAYS.size())).isEqualTo(ALWAYS);
-        assertThat(
-                        String.join("; ", calls.subList(ALWAYS.size(), calls.size()))
-                                .replace("test --strict ", ""))
-                .isEqualTo(heavy);
+        assertThat(heavySteps()).isEqualTo(heavy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "102, --containers --sample",
+        "103, --pages --sample",
+        "104, --vitess --sample",
+        "109, --slow"
+    })
+    void theNumberOfCommitsChoosesItIfNoChangeDoes(int commits, String heavy) throws Exception {
+        assertThat(run(commits, "README.md", NO_TIME)).isZero();
+
+        assertThat(heavySteps()).isEqualTo(heavy);
+    }
+
+    @Test
+    void timeThatIsLeftGoesToTheStepsThatWereAskedForAndThenToTheOthers() throws Exception {
+        assertThat(run(109, "docker/run web/index.html", "70")).isZero();
+
+        assertThat(heavySteps())
+                .startsWith("--pages --sample; --compose --jib --sample; --slow; --tools")
+                .contains("--vitess", "--releases", "chaos");
+    }
+
+    @Test
+    void aStepThatWasAskedForAndDoesNotFitIsNamed() throws Exception {
+        assertThat(run(100, "docker/run web/index.html", NO_TIME)).isZero();
+
+        assertThat(folder.resolve("output"))
+                .content()
+                .contains("NOT RUN, for lack of time: .ci/run compose");
     }
 
     /** {@code timeout} starts Vitess. */
     @ParameterizedTest
     @CsvSource({
-        "121, docker",
-        "123, timeout",
-        "125, docker",
-        "127, k6",
-        "100, chromium",
-        "100, firefox-esr"
+        "102, docker",
+        "104, timeout",
+        "105, docker",
+        "107, k6",
+        "103, chromium",
+        "103, firefox-esr"
     })
     void aStepThatIsDueAndLacksAProgramFailsTheRun(int commits, String program) throws Exception {
         Files.delete(bin.resolve(program));
 
-        assertThat(run(commits)).isNotZero();
+        assertThat(run(commits, "README.md", NO_TIME)).isNotZero();
         assertThat(folder.resolve("output")).content().endsWith("==> failed\n");
     }
 
     @Test
-    void threeTurnsOfThePagesRunAllTheirFiles() throws IOException {
+    void threeCommitsOfThePagesRunAllTheirFiles() throws IOException {
         String turns =
                 """
                 . ./shell/web
                 git() { echo "$count"; }
                 announce() { :; }
-                run_browser_tests() { echo "$5"; }
+                run_tests() { echo "$5"; }
                 sample=true
-                for count in 120 122 124; do step_pages; done
+                for count in 120 121 122; do step_pages; done
                 """;
         Process shell = new ProcessBuilder("sh", "-c", turns).start();
 
@@ -107,14 +142,27 @@ class CiRunTest {
     void aFailedTestFailsTheRun() throws Exception {
         script(root.resolve("dao"), "[ \"$3\" != --pages ]");
 
-        assertThat(run(100)).isEqualTo(1);
+        assertThat(run(103, "README.md", NO_TIME)).isEqualTo(1);
     }
 
-    private int run(int commits) throws IOException, InterruptedException {
-        script(bin.resolve("git"), "echo " + commits);
+    /** The calls of {@code ./dao} after the fixed part. */
+    private String heavySteps() throws IOException {
+        List<String> calls = Files.readAllLines(root.resolve("calls"));
+        assertThat(calls.subList(0, ALWAYS.size())).isEqualTo(ALWAYS);
+        return String.join("; ", calls.subList(ALWAYS.size(), calls.size()))
+                .replace("test --strict ", "");
+    }
+
+    private int run(int commits, String changed, String minutes)
+            throws IOException, InterruptedException {
+        script(
+                bin.resolve("git"),
+                "if [ $1 = diff ]; then printf '%%s\\n' %s; else echo %d; fi"
+                        .formatted(changed, commits));
         ProcessBuilder builder = new ProcessBuilder("bash", root.resolve(".ci/run").toString());
         builder.environment().clear();
         builder.environment().put("PATH", bin.toString());
+        builder.environment().put("DAO_CI_MINUTES", minutes);
         builder.environment().put("HOME", folder.toString());
         return builder.redirectErrorStream(true)
                 .redirectOutput(folder.resolve("output").toFile())

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class TestCommandTest {
     private static final String PROGRAMS =
-            "awk cat cp cut date dirname find grep head mkdir mktemp mv rm sed tail touch tr wc";
+            "awk cat cp cut date dirname find grep head mkdir mktemp mv rm sed sort tail touch tr wc";
     private static final String MAVEN =
             """
             #!/bin/sh
@@ -34,7 +34,6 @@ class TestCommandTest {
                 case $word in
                     -Ddao.reports=*) reports=${word#*=} ;;
                     -DskipITs) report=$here/unit-report ;;
-                    -Ddao.lane=*) echo run >>"$here/starts" ;;
                 esac
             done
             echo '[INFO] a line of Maven'
@@ -42,9 +41,8 @@ class TestCommandTest {
             mkdir -p "$reports/tally"
             cp "$report" "$reports/tally/TEST-a.xml"
             echo '[INFO] --- maven-failsafe-plugin:3.5.4:verify (default) @ tally ---'
-            if [ -f "$here/failed-starts" ] && [ "$(wc -l <"$here/starts")" -le "$(cat "$here/failed-starts")" ]; then
-                echo 'at io.quarkus.test.junit.QuarkusTestExtension.throwBootFailureException'
-            fi
+            [ ! -f "$here/second-report" ] || [ "$report" != "$here/report" ] || cp "$here/second-report" "$here/report"
+            echo 'kafka started in 4.5s'
             """;
     private static final String PASSED = "<testcase name=\"counts\" classname=\"a.VoteIT\"/>\n";
     private static final String ABORTED =
@@ -90,7 +88,7 @@ class TestCommandTest {
         assertThat(run.output())
                 .containsPattern("tally +2 passed")
                 .containsPattern("journeys +ok .* 1 passed")
-                .contains("web-unit: needs Node 20", "apt-get install shellcheck")
+                .contains("web-unit: needs Node", "apt-get install shellcheck")
                 .doesNotContain("a line of Maven");
         assertThat(root.resolve("target/tests-journeys.log")).content().contains("a line of Maven");
         assertThat(run.verdict()).isEqualTo("INCOMPLETE: 3 passed, 0 failed");
@@ -131,7 +129,7 @@ class TestCommandTest {
     }
 
     @Test
-    void skippedAndUnstableTestsAreNamedAndPass() throws Exception {
+    void aTestThatMavenHasRunAgainFailsAStrictRun() throws Exception {
         report(
                 """
                 <testcase name="a" classname="a.SlowIT">
@@ -148,7 +146,8 @@ class TestCommandTest {
         Run run = test("--strict", "--journeys");
 
         assertThat(run.output()).contains("journeys: covered elsewhere", "journeys: RaceIT races");
-        assertThat(run.verdict()).isEqualTo("OK: 1 passed, 0 failed, 1 skipped");
+        assertThat(run.verdict()).isEqualTo("FAILED: 1 passed, 0 failed, 1 skipped");
+        assertThat(test("--journeys").verdict()).isEqualTo("OK: 1 passed, 0 failed, 1 skipped");
     }
 
     @Test
@@ -184,14 +183,60 @@ class TestCommandTest {
                 .contains("-Ddao.lane=-statements");
     }
 
-    @ParameterizedTest(name = "{0} failed starts: {1} runs, exit code {2}")
-    @CsvSource({"0, 1, 0", "1, 2, 0", "2, 2, 1"})
-    void aGroupPassesOnlyInARunWhoseServicesHaveStarted(String failures, int runs, int exitCode)
+    @ParameterizedTest(name = "{0} fails, and {1} is listed: exit code {2}")
+    @CsvSource({
+        "MailIT, MailIT, 0",
+        "MailIT, OtherIT, 1",
+        "VoteRaceIT, VoteRaceIT, 1",
+        "AccessIT, AccessIT, 1",
+        "CountTest, CountTest, 1"
+    })
+    void onlyAListedTestGetsASecondTry(String failing, String listed, int exitCode)
             throws Exception {
-        Files.writeString(bin.resolve("failed-starts"), failures);
+        Path list = Files.createDirectories(root.resolve(".ci")).resolve("unstable-tests");
+        Files.writeString(list, listed + " sends | the server is late\n");
+        report(
+                "<testcase name=\"sends\" classname=\"a.%s\">\n<failure message=\"late\"/>\n"
+                        .formatted(failing));
+        Files.writeString(bin.resolve("second-report"), PASSED);
 
-        assertThat(test("--journeys").exitCode()).isEqualTo(exitCode);
-        assertThat(Files.readAllLines(bin.resolve("starts"))).hasSize(runs);
+        Run run = test("--journeys", "--strict");
+
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+        assertThat(run.output().contains(failing + " sends: the server is late"))
+                .isEqualTo(exitCode == 0);
+    }
+
+    @Test
+    void theListOfUnstableTestsIsShortAndHasCauses() throws IOException {
+        assertThat(Files.readAllLines(Path.of("../.ci/unstable-tests")))
+                .filteredOn(line -> !line.startsWith("#"))
+                .hasSizeLessThanOrEqualTo(5)
+                .allMatch(line -> line.matches("\\S+ .+ \\| .{20,}"));
+    }
+
+    @Test
+    void neitherMavenNorVitestRunsATestAgain() {
+        assertThat(Path.of("../pom.xml")).content().doesNotContain("rerunFailingTestsCount");
+        assertThat(Path.of("../web/vitest.config.ts")).content().doesNotContain("retry");
+    }
+
+    @Test
+    void theSummaryHasTheSecondsOfClassesAndStarts() throws Exception {
+        report("<testsuite name=\"a.VoteIT\" time=\"12.34\">\n" + PASSED + "</testsuite>\n");
+
+        assertThat(test("--journeys").output())
+                .containsSubsequence("12.3 s  journeys: VoteIT", "4.5 s  journeys: start of kafka");
+    }
+
+    @Test
+    void aStrictRunRefusesAPlatformThatItHasNotStarted() throws Exception {
+        for (String present : List.of("npm", "node", "chromium", "firefox", "curl")) {
+            program(present, "#!/bin/sh");
+        }
+
+        assertThat(test("--web-journeys", "--strict").output())
+                .contains("Another platform answers on port 8080");
     }
 
     @Test
@@ -248,7 +293,7 @@ class TestCommandTest {
         return new Run(shell.waitFor(), output);
     }
 
-    private static Path onThePath(String program) {
+    static Path onThePath(String program) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .map(folder -> Path.of(folder, program))
                 .filter(Files::isExecutable)

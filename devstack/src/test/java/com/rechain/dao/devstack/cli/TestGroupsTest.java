@@ -52,8 +52,9 @@ class TestGroupsTest {
 
     @Test
     void everyIntegrationTestIsInExactlyOneGroup() throws IOException {
-        List<Group> groups = groups("journeys", "integration", "recorded", "slow");
-        List<Group> deployed = groups("compose", "cluster");
+        List<Group> groups =
+                groups("journeys", "integration", "recorded", "slow", "strangers", "tools");
+        List<Group> deployed = groups("compose", "cluster", "releases");
 
         assertThat(TESTS)
                 .hasSizeGreaterThan(200)
@@ -73,6 +74,9 @@ class TestGroupsTest {
                 "integration",
                 "recorded",
                 "slow",
+                "strangers",
+                "releases",
+                "tools",
                 "containers",
                 "containers-sample",
                 "vitess",
@@ -89,6 +93,21 @@ class TestGroupsTest {
                                 .allMatch(pattern ->
                                         TESTS.stream()
                                                 .anyMatch(test -> group.finds(pattern, test))));
+    }
+
+    @Test
+    void theNightlyWorkflowRunsEveryStepStrictly() throws IOException {
+        String script = ". ./shell/tests; echo $all_steps";
+        String steps = new ProcessBuilder("sh", "-c", script).start().inputReader().readLine();
+        String workflow = Files.readString(ROOT.resolve(".github/workflows/nightly.yaml"));
+
+        assertThat(steps.split(" "))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(step ->
+                        assertThat(workflow)
+                                .containsPattern(
+                                        "dao test --strict(\\s+--\\S+)*?\\s+" + step + "\\s"));
+        assertThat(workflow).contains("./dao chaos");
     }
 
     private static List<Group> groups(String... steps) throws IOException {
