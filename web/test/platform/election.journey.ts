@@ -44,7 +44,7 @@ async function writeElection(phone, space) {
   await phone.tap("button", /^Next/);
   await phone.page.getByRole("heading", { name: "When, and by which rules?" }).waitFor();
   await phone.tap("button", /^Next/);
-  await phone.sees(/would need 2 of the 3 trustees/);
+  await phone.sees(/2 of the 3 must open the result/);
   await phone.sees("Every member of the space can see who has voted, but not how.");
   await phone.sees(/Few people can vote/);
   await phone.sees(/Members have different weights/);
@@ -94,7 +94,7 @@ it("elects three of five", async () => {
   voter.page.context().on("request", (request) => request.url().includes("/ballot") && sent.push(request));
   await voter.follow(await mailTo(sara.email, "Vote now"), "Vote now");
   await voter.sees("I have kept the books for six years.");
-  await voter.sees(/would need 2 of 3 trustees/);
+  await voter.sees(/2 of 3 trustees open the result/);
   await vote(voter, ["Amara Diallo", "Chen Wei", "Emil Novak"]);
   expect([voter.taps, voter.fields], "the mail, three ticks and the button").toEqual([5, 0]);
   await voter.sees("Dana Levi");
