@@ -30,11 +30,18 @@ public final class ShippedPlatform implements AutoCloseable {
 
     private static final Map<String, String> PATIENT_GATEWAY =
             Map.of(
-                    "DAO_GATEWAY_DEADLINE_ATTEMPT", "PT10S",
-                    "DAO_GATEWAY_DEADLINE_ANSWER", "PT14S",
-                    "DAO_GATEWAY_HEALTH_TIMEOUT", "PT10S",
-                    "DAO_GATEWAY_RESILIENCE_OVERLOAD_LEAST", "256",
-                    "DAO_GATEWAY_RESILIENCE_OVERLOAD_LOOP_DELAY", "PT10S");
+                    "DAO_GATEWAY_DEADLINE_ATTEMPT",
+                    "PT10S",
+                    "DAO_GATEWAY_DEADLINE_ANSWER",
+                    "PT14S",
+                    "DAO_GATEWAY_DEADLINE_UPLOAD_ANSWER",
+                    "PT90S",
+                    "DAO_GATEWAY_HEALTH_TIMEOUT",
+                    "PT10S",
+                    "DAO_GATEWAY_RESILIENCE_OVERLOAD_LEAST",
+                    "256",
+                    "DAO_GATEWAY_RESILIENCE_OVERLOAD_LOOP_DELAY",
+                    "PT10S");
 
     private final MailPorts mail = MailPorts.free();
     private final ProcessServer mailCatcher;
@@ -91,7 +98,10 @@ public final class ShippedPlatform implements AutoCloseable {
                                 ServiceName.VOTING_SERVICE,
                                 "DAO_BALLOTS_DEADLINE",
                                 BALLOT_DEADLINE.toString())
-                        .withVariable(ServiceName.VOTING_SERVICE, "DAO_CLOSING_GRACE", "PT4S");
+                        .withVariable(ServiceName.VOTING_SERVICE, "DAO_CLOSING_GRACE", "PT4S")
+                        .withVariable(
+                                ServiceName.MEDIA_SERVICE, "DAO_MEDIA_DECODERS_PATIENCE", "60s")
+                        .withVariable(ServiceName.MEDIA_SERVICE, "DAO_MEDIA_DECODERS_LIMIT", "60s");
         for (Map.Entry<String, String> limit : PATIENT_GATEWAY.entrySet()) {
             changed = changed.withVariable(ServiceName.GATEWAY, limit.getKey(), limit.getValue());
         }

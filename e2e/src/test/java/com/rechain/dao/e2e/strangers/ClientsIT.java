@@ -1,7 +1,5 @@
 package com.rechain.dao.e2e.strangers;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.e2e.support.Command;
@@ -63,8 +61,12 @@ class ClientsIT {
                                             () -> ForeignJourney.walk(caller), threads)));
         }
 
-        assertThat(journeys)
-                .allSatisfy((name, journey) -> assertThat(journey).as(name).isCompleted());
+        journeys.forEach((name, journey) -> {
+            if (journey.isCompletedExceptionally()) {
+                throw new AssertionError(
+                        name + ": " + journey.exceptionNow().getMessage(), journey.exceptionNow());
+            }
+        });
         for (ServiceInstance instance : Suite.get().fleet().instances()) {
             Waiting.until(
                     () -> held(instance),

@@ -1,7 +1,6 @@
 package com.rechain.dao.e2e.strangers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,9 +33,10 @@ record ForeignCaller(ForeignClient client, String api, Path folder, String token
 
         /** Waits for its end, and fails unless it has succeeded. */
         byte[] bytes() {
-            assertThat(outcome.orTimeout(2, TimeUnit.MINUTES).join())
-                    .as(() -> request + ": " + soFar())
-                    .isIn("200", "201");
+            String status = outcome.orTimeout(2, TimeUnit.MINUTES).join();
+            if (!Set.of("200", "201").contains(status)) {
+                throw new AssertionError(status + " " + soFar() + " for " + request);
+            }
             return read();
         }
 
