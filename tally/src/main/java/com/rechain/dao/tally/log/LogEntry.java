@@ -19,6 +19,10 @@ public record LogEntry(UUID proposalId, String hash) {
     /** The bytes of an entry: the hash, then the tag. */
     public static final int LENGTH = 48;
 
+    /** Says that all votes published after it have the second format, with labels. */
+    public static final LogEntry FORMAT_2 =
+            new LogEntry(new UUID(0, 0), Sha256.hex("rechain-dao log format 2"));
+
     private static final int HASH_LENGTH = 32;
 
     /** The entry with these bytes, if it is about this proposal. */

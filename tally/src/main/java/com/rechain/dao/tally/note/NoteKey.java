@@ -63,6 +63,11 @@ public final class NoteKey {
         return name;
     }
 
+    /** The fingerprint covers the key and not its name, so it stays the same after a restore. */
+    public Fingerprint fingerprint() {
+        return Fingerprint.of(key);
+    }
+
     /** The same key as a witness uses it. Some witnesses publish it with the type of a log. */
     public NoteKey forCosignatures() {
         return new NoteKey(name, COSIGNATURES, key);

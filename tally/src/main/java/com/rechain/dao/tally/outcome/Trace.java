@@ -16,6 +16,14 @@ public sealed interface Trace {
     /** The scores are sums. */
     record Summed() implements Trace {}
 
+    /** The totals of a secret vote were never decrypted, so all scores are zero. */
+    enum Sealed implements Trace {
+        /** The quorum is missed, whatever the ballots say. */
+        QUORUM,
+        /** There are fewer ballots than the rules need to keep them secret. */
+        FEW_BALLOTS
+    }
+
     /**
      * Rounds of election and elimination, in their order.
      *

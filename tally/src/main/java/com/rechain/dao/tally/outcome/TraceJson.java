@@ -14,6 +14,7 @@ final class TraceJson {
     static void write(Trace trace, ObjectNode target) {
         switch (trace) {
             case Trace.Summed() -> {}
+            case Trace.Sealed why -> target.put("sealed", why.name());
             case Trace.Rounds(var quota, var rounds) -> {
                 if (quota != null) {
                     target.put("quota", quota.toString());

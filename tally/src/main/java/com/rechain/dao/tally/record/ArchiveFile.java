@@ -13,12 +13,20 @@ public enum ArchiveFile {
     ELECTORATE("electorate.jsonl"),
     FLOWS("flows.jsonl"),
     BALLOTS("ballots.jsonl"),
-    /** Only of a secret vote, like the next. */
+    /** Present only in archives of secret votes. */
     CREDENTIALS("credentials.txt"),
-    PUBLIC_DATA("election.bel");
+    /** Present only in archives of secret votes. */
+    PUBLIC_DATA("election.bel"),
+    /** Present only in archives of secret votes: the receipts of replaced ballots. */
+    REPLACED("replaced.jsonl"),
+    /** See {@link ArchivePage}. */
+    PAGE("README.html");
 
     /** The field {@code format} of {@link #VOTE}. */
     public static final int FORMAT = 1;
+
+    /** The same for a result that was never decrypted, which verifiers of format 1 would refuse. */
+    public static final int SEALED_FORMAT = 2;
 
     private final String path;
 

@@ -21,8 +21,13 @@ public final class VoteRecord {
         CANCELED,
         RESULT,
         SECRET_SETUP,
-        SECRET_TALLY
+        SECRET_TALLY,
+        /** The label of a ballot: see {@link BallotLabel}. */
+        BALLOT
     }
+
+    /** The field of {@link Kind#PUBLISHED} that promises a label for every ballot. */
+    public static final String LOG_FORMAT = "logFormat";
 
     private final Kind kind;
     private final UUID proposalId;

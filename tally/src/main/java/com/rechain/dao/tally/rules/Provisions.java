@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param inviteesEligible whether people with an open personal invitation at the start are part of
  *     the electorate
  * @param secret how ballots are encrypted; null if they are not secret
+ * @param oneMemberOneVote whether each voter has one whole vote, whatever weight the space gives
+ *     them
+ * @param leastBallots the number of secret ballots below which no total is decrypted
  */
 public record Provisions(
         @Nullable VetoRule veto,
@@ -27,11 +30,38 @@ public record Provisions(
         DelegationRule delegation,
         boolean survey,
         boolean inviteesEligible,
-        @Nullable SecretProtocol secret) {
+        @Nullable SecretProtocol secret,
+        boolean oneMemberOneVote,
+        long leastBallots) {
 
     /** The default values. */
     public static final Provisions USUAL =
             new Provisions(null, null, null, 0, EndingRule.FIXED, DelegationRule.DIRECT, false);
+
+    /** Provisions with the weights of the space, under which a single ballot is decrypted. */
+    public Provisions(
+            @Nullable VetoRule veto,
+            @Nullable DefaultOption defaultOption,
+            @Nullable String tieSeed,
+            long finalMinutes,
+            EndingRule ending,
+            DelegationRule delegation,
+            boolean survey,
+            boolean inviteesEligible,
+            @Nullable SecretProtocol secret) {
+        this(
+                veto,
+                defaultOption,
+                tieSeed,
+                finalMinutes,
+                ending,
+                delegation,
+                survey,
+                inviteesEligible,
+                secret,
+                false,
+                1);
+    }
 
     /** Provisions of a vote that is not secret. */
     public Provisions(
@@ -94,6 +124,12 @@ public record Provisions(
         }
         if (secret != null) {
             target.put("secret", secret.code());
+        }
+        if (oneMemberOneVote) {
+            target.put("oneMemberOneVote", true);
+        }
+        if (leastBallots > 1) {
+            target.put("leastBallots", Long.toString(leastBallots));
         }
     }
 }

@@ -29,7 +29,22 @@ final class ProvisionsReader {
                 flag("inviteesEligible"),
                 reader.has("secret")
                         ? reader.coded("secret", SecretProtocol.class).orElse(null)
-                        : null);
+                        : null,
+                flag("oneMemberOneVote"),
+                leastBallots());
+    }
+
+    private long leastBallots() {
+        if (!reader.has("leastBallots")) {
+            return 1;
+        }
+        if (!reader.has("secret")) {
+            reader.fault(
+                    "leastBallots",
+                    "least-without-secret",
+                    "Only a secret vote has a least number of ballots. Use a quorum over TURNOUT, and leave this field out.");
+        }
+        return reader.whole("leastBallots", 1, SecretLimits.VOTERS).orElse(1L);
     }
 
     private boolean flag(String field) {

@@ -238,6 +238,11 @@ public record Rules(
         return provisions.inviteesEligible();
     }
 
+    /** Whether each voter has one whole vote, whatever weight the space gives them. */
+    public boolean oneMemberOneVote() {
+        return provisions.oneMemberOneVote();
+    }
+
     /** Whether ballots are encrypted, and only their totals are decrypted. */
     public boolean isSecret() {
         return provisions.secret() != null;

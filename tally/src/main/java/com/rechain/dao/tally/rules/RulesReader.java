@@ -33,6 +33,8 @@ final class RulesReader {
                 "survey",
                 "inviteesEligible",
                 "secret",
+                "oneMemberOneVote",
+                "leastBallots",
                 "edition");
         Optional<SystemName> system = reader.coded("system", SystemName.class);
         Optional<Method> method = system.flatMap(this::method);

@@ -11,6 +11,7 @@ import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.check.VoteEntries;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -30,7 +31,16 @@ final class LogSearch {
         this.findings = findings;
     }
 
-    void run(UUID proposalId, Checkpoint archived, VoteEntries entries)
+    /**
+     * @param own a checkpoint of the reader that the log must agree with
+     * @param reliesOnFormat1 whether the vote must be older than the log's second format
+     */
+    void run(
+            UUID proposalId,
+            Checkpoint archived,
+            Optional<Checkpoint> own,
+            VoteEntries entries,
+            boolean reliesOnFormat1)
             throws CannotVerifyException, InterruptedException {
         Checkpoint live =
                 SignedNote.parse(new String(platform.readLog("checkpoint"), UTF_8))
@@ -40,18 +50,33 @@ final class LogSearch {
                                         "The platform's /log/checkpoint is no checkpoint."));
         // A cache may have an older checkpoint than the archive.
         long size = Math.max(live.size(), archived.size());
+        own.ifPresent(known ->
+                findings.require(
+                        known.size() <= size,
+                        "The public log is stale: it has %d entries, and your checkpoint has %d.",
+                        size,
+                        known.size()));
+        byte[] format2 = LogEntry.FORMAT_2.bytes();
         MerkleTree tree = new MerkleTree();
+        long found = 0;
         for (long index = 0; tree.size() < size; index++) {
             for (byte[] entry : read(Tile.of(Tile.ENTRIES, index, size))) {
-                LogEntry.about(proposalId, entry)
-                        .filter(ours -> !entries.has(ours.hash()))
-                        .ifPresent(_ ->
-                                findings.add(
-                                        "Entry %d of the public log is about this vote, and the archive leaves it out.",
-                                        tree.size()));
+                Optional<LogEntry> ours = LogEntry.about(proposalId, entry);
+                if (ours.isPresent()
+                        && !(entries.has(ours.get().hash()) && ++found <= entries.count())) {
+                    findings.add(
+                            "Entry %d of the public log is about this vote, and the archive leaves it out.",
+                            tree.size());
+                }
+                findings.require(
+                        !(reliesOnFormat1
+                                && tree.size() < entries.firstPosition()
+                                && Arrays.equals(entry, format2)),
+                        "This vote has the first format, but the log had changed to the second before it.");
                 tree.append(MerkleTree.leafHash(entry));
-                compare(tree, archived, "archive's");
-                compare(tree, live, "newest");
+                own.ifPresent(known -> compare(tree, known, "your"));
+                compare(tree, archived, "the archive's");
+                compare(tree, live, "the newest");
             }
             if (index % PROGRESS_EVERY == PROGRESS_EVERY - 1) {
                 findings.progress("  %,d of %,d entries", tree.size(), size);
@@ -64,7 +89,7 @@ final class LogSearch {
         if (tree.size() == checkpoint.size()) {
             findings.require(
                     Arrays.equals(tree.root(), checkpoint.rootHash()),
-                    "The log has forked: its public entries are not those of the %s checkpoint.",
+                    "The log has forked: its public entries are not those of %s checkpoint.",
                     which);
         }
     }

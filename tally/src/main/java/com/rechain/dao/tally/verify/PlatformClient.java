@@ -27,8 +27,10 @@ final class PlatformClient {
     private static final Pattern ID =
             Pattern.compile(
                     "/(?:p|proposals)/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");
+    private static final Pattern AUDIT_LINK = Pattern.compile("/auditor#([\\w-]+)$");
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int MAX_ATTEMPTS = 10;
+    private static final int PROOF_ATTEMPTS = 5;
     private static final int MAX_WAIT_SECONDS = 60;
     private static final int MAX_SMALL_BODY = 1 << 16;
     private static final int MAX_JSON = 1 << 20;
@@ -38,8 +40,12 @@ final class PlatformClient {
 
     private final String site;
 
-    private PlatformClient(String site) {
+    /** The secret of an auditor's link, or null. */
+    private final @Nullable String auditLink;
+
+    private PlatformClient(String site, @Nullable String auditLink) {
         this.site = site;
+        this.auditLink = auditLink;
     }
 
     static boolean isAddress(String text) {
@@ -53,7 +59,8 @@ final class PlatformClient {
             throw new CannotVerifyException(
                     address + " is no address. It must begin with https://.");
         }
-        return new PlatformClient(site.group());
+        Matcher link = AUDIT_LINK.matcher(address);
+        return new PlatformClient(site.group(), link.find() ? link.group(1) : null);
     }
 
     /** The id in the address of a proposal's page, or of its resource in the API. */
@@ -120,7 +127,14 @@ final class PlatformClient {
                 return request.getInputStream();
             }
             String detail = detail(request);
-            if ((status != 429 && status != 503) || attempt == MAX_ATTEMPTS) {
+            // An entry gets its proof about a second after it was stored.
+            boolean mayCome =
+                    status == 429
+                            || status == 503
+                            || (status == 404
+                                    && path.startsWith("/log/proof/")
+                                    && attempt < PROOF_ATTEMPTS);
+            if (!mayCome || attempt == MAX_ATTEMPTS) {
                 boolean mayBePrivate =
                         status == 404 && token == null && detail.contains("proposal");
                 throw new IOException(
@@ -143,6 +157,9 @@ final class PlatformClient {
         request.setReadTimeout(TIMEOUT_MILLIS);
         request.setInstanceFollowRedirects(false);
         request.setRequestProperty("Accept", "*/*");
+        if (auditLink != null && path.startsWith("/api/")) {
+            request.setRequestProperty("Auditor-Link", auditLink);
+        }
         if (token != null) {
             request.setRequestProperty("Authorization", "Bearer " + token.strip());
         }

@@ -1,6 +1,7 @@
 package com.rechain.dao.tally.verify;
 
-import com.rechain.dao.tally.note.SignedNote;
+import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.secret.archive.PublicData;
 import com.rechain.dao.tally.verify.check.Archive;
 import com.rechain.dao.tally.verify.check.BallotsCheck;
@@ -30,9 +31,24 @@ final class Verification {
      * What an archive is, besides its discrepancies.
      *
      * @param isLogged whether the log has the vote from its beginning
-     * @param secret the checked public data of a secret vote
+     * @param isAnchored whether anything from outside the archive ties it to the platform
+     * @param isSearched whether the whole log was searched
+     * @param sealed present for a secret vote that waits for its trustees
      */
-    record Checked(boolean isLogged, boolean hasResult, Optional<PublicData> secret) {}
+    record Checked(
+            boolean isLogged,
+            boolean hasResult,
+            boolean isAnchored,
+            boolean isSearched,
+            Optional<Sealed> sealed) {}
+
+    /**
+     * The checked totals of a secret vote that are still encrypted.
+     *
+     * @param mayBeOpened false if the rules decide the vote without decrypting it
+     * @param logKey the key that has signed the log
+     */
+    record Sealed(ShownVote vote, PublicData data, boolean mayBeOpened, Fingerprint logKey) {}
 
     /**
      * @param asked the proposal that the archive was downloaded for
@@ -45,7 +61,11 @@ final class Verification {
         findings.require(
                 asked == null || asked.equals(vote.id()),
                 "The platform has sent the archive of another vote.");
-        CheckpointCheck head = checkpoint(archive);
+        findings.progress("Checking the checkpoint");
+        CheckpointCheck head = new CheckpointCheck(archive, findings);
+        Anchors anchors = new Anchors(options, head, findings);
+        anchors.checkSignatures();
+        Optional<Checkpoint> own = anchors.checkOwnCheckpoint(asked != null, platform != null);
         findings.progress("Checking the entries and records of the vote");
         VoteEntries entries = VoteEntries.check(archive, vote.id(), head.checkpoint(), findings);
         RecordCheck records = RecordCheck.run(archive, vote, entries, findings);
@@ -65,25 +85,21 @@ final class Verification {
                         receipt.check(vote, head.keys(), records, entries, ballots, findings));
         if (platform != null) {
             findings.progress("Searching the public log");
-            new LogSearch(platform, findings).run(vote.id(), head.checkpoint(), entries);
-        } else {
-            findings.note(
-                    "The public log was not searched for entries that the archive leaves out: --log does that.");
+            new LogSearch(platform, findings)
+                    .run(vote.id(), head.checkpoint(), own, entries, records.reliesOnFormat1());
         }
         return new Checked(
                 records.isLogged(),
                 vote.hasResult(),
-                Optional.ofNullable(secret).flatMap(SecretCheck::data));
-    }
-
-    private CheckpointCheck checkpoint(Archive archive) {
-        findings.progress("Checking the checkpoint");
-        CheckpointCheck head = new CheckpointCheck(archive, findings);
-        head.signatures(options.keys(), options.witnesses());
-        SignedNote earlier = options.earlier();
-        if (earlier != null) {
-            head.continues(earlier);
-        }
-        return head;
+                anchors.hold(entries) || platform != null,
+                platform != null,
+                Optional.ofNullable(secret)
+                        .filter(_ -> !vote.hasResult())
+                        .flatMap(SecretCheck::data)
+                        .flatMap(data ->
+                                head.signer()
+                                        .map(key ->
+                                                new Sealed(
+                                                        vote, data, !ballots.staysSealed(), key))));
     }
 }

@@ -8,6 +8,7 @@ import com.rechain.dao.tally.verify.check.SecretCheck;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,12 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ./dao verify}: checks the archive of a vote, prints each discrepancy and one verdict, and
- * exits with 0 only if the log proves the result.
+ * exits with 0 if there is none.
  */
 public final class VerifyMain {
     private static final int WRONG = 1;
     private static final int CANNOT_CHECK = 2;
     private static final int NOT_LOGGED = 3;
+    private static final int NOT_PROVED = 4;
 
     private VerifyMain() {}
 
@@ -46,22 +48,26 @@ public final class VerifyMain {
         }
         Findings findings = new Findings(out, err);
         try {
-            Verification.Checked checked =
-                    verify(VerifyOptions.parse(arguments), PlatformClient.ARCHIVE, token, findings);
-            if (checked.hasResult()) {
-                return verdict(findings.discrepancies(), checked.isLogged(), out);
+            VerifyOptions options = VerifyOptions.parse(arguments);
+            Verification.Checked checked = verify(options, PlatformClient.ARCHIVE, token, findings);
+            if (checked.hasResult() && findings.discrepancies() == 0) {
+                return passed(checked, findings.limits(), options.strict(), out);
             }
-            err.println("This vote has no result yet: its totals are still encrypted.");
+            if (!checked.hasResult()) {
+                err.println("This vote has no result yet: its totals are still encrypted.");
+            }
         } catch (CannotVerifyException e) {
             err.println(e.getMessage());
         } catch (Archive.UnreadableException e) {
             findings.progress("%s", String.valueOf(e.getMessage()));
         } catch (IOException e) {
             err.println("Failed to read the archive: " + e.getMessage());
+        } catch (OutOfMemoryError _) {
+            err.println("The archive needs more memory. Start Java with more, such as -Xmx4g.");
+        } catch (RuntimeException | StackOverflowError e) {
+            findings.progress("The archive cannot be checked: %s", e);
         }
-        return findings.discrepancies() > 0
-                ? verdict(findings.discrepancies(), true, out)
-                : CANNOT_CHECK;
+        return findings.discrepancies() > 0 ? failed(findings.discrepancies(), out) : CANNOT_CHECK;
     }
 
     /**
@@ -101,16 +107,17 @@ public final class VerifyMain {
             @Nullable PlatformClient searched,
             Findings findings)
             throws CannotVerifyException, IOException, InterruptedException {
+        if (Files.isDirectory(file)) {
+            return new Verification(options, findings)
+                    .run(new Archive(file, findings), asked, searched);
+        }
         if (!Files.isRegularFile(file)) {
-            throw new CannotVerifyException(
-                    "There is no file "
-                            + file
-                            + ". Give the archive as it was downloaded, without unpacking it.");
+            throw new CannotVerifyException("There is no file " + file + ".");
         }
         if (file.toString().endsWith(".bel")) {
             return verifyPublicData(file, findings);
         }
-        try (ZipFile zip = new ZipFile(file.toFile())) {
+        try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
             return new Verification(options, findings)
                     .run(new Archive(zip, findings), asked, searched);
         } catch (ZipException _) {
@@ -128,21 +135,46 @@ public final class VerifyMain {
                 findings.note(
                         "%,d ballots have the totals %s",
                         data.orElseThrow().counted().size(), found));
-        return new Verification.Checked(false, data.isEmpty() || totals.isPresent(), data);
+        return new Verification.Checked(
+                false, data.isEmpty() || totals.isPresent(), false, false, Optional.empty());
     }
 
-    private static int verdict(long discrepancies, boolean isLogged, PrintStream out) {
-        if (discrepancies > 0) {
+    private static int failed(long discrepancies, PrintStream out) {
+        out.println(
+                "FAILED: "
+                        + discrepancies
+                        + (discrepancies == 1 ? " discrepancy." : " discrepancies."));
+        return WRONG;
+    }
+
+    private static int passed(
+            Verification.Checked checked, List<String> limits, boolean strict, PrintStream out) {
+        String unproved =
+                limits.isEmpty()
+                        ? ""
+                        : " The log of this vote cannot prove "
+                                + String.join(", or ", limits)
+                                + ".";
+        if (!checked.isLogged()) {
             out.println(
-                    "FAILED: "
-                            + discrepancies
-                            + (discrepancies == 1 ? " discrepancy." : " discrepancies."));
-            return WRONG;
+                    "NOT LOGGED: the result follows from the ballots, but the log does not have this vote from its beginning."
+                            + (checked.isSearched()
+                                    ? ""
+                                    : " Anyone could have made this file; --log shows whether the platform has logged the vote."));
+            return NOT_LOGGED;
+        }
+        if (!checked.isAnchored()) {
+            out.println(
+                    "UNCONFIRMED: the archive agrees with itself, but anyone could have made it. Add --log with the address of the platform, or --key with the fingerprint from the minutes or a receipt."
+                            + unproved);
+            return strict ? NOT_PROVED : 0;
         }
         out.println(
-                isLogged
-                        ? "VERIFIED: the result follows from the ballots in the log."
-                        : "NOT LOGGED: the result follows from the ballots, but the log does not have this vote from its beginning.");
-        return isLogged ? 0 : NOT_LOGGED;
+                (limits.isEmpty() ? "VERIFIED" : "VERIFIED WITH LIMITS")
+                        + (checked.isSearched()
+                                ? ": the result follows from the ballots in the log."
+                                : ": the platform has signed this vote, and the result follows from its ballots. Only --log shows that the platform has not logged further ballots or another result.")
+                        + unproved);
+        return strict && !limits.isEmpty() ? NOT_PROVED : 0;
     }
 }

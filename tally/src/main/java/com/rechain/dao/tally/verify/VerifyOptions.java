@@ -6,16 +6,15 @@ import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedNote;
 import com.rechain.dao.tally.verify.check.OwnReceipt;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,74 +28,56 @@ record VerifyOptions(
         String source,
         List<OwnReceipt> receipts,
         @Nullable SignedNote earlier,
-        List<NoteKey> keys,
+        TrustedKeys keys,
         List<NoteKey> witnesses,
-        @Nullable String log) {
+        @Nullable String log,
+        boolean strict) {
     static final String USAGE =
             """
-            Usage: ./dao verify <archive | address of a proposal> [option...]
+            Usage: ./dao verify <archive | its folder | address of a proposal> [option...]
+              --key <key>           the platform's key, or its fingerprint from the minutes or a receipt
+              --log <address>       compares the archive with the platform's whole log
               --receipt <file>      checks that the ballot of this receipt counts
-              --checkpoint <file>   checks that the log continues this earlier checkpoint, or that of this proof
-              --key <key>           takes only this key for the checkpoint, instead of those in the archive
+              --checkpoint <file>   checks that the log agrees with this checkpoint, or that of this proof
               --witness <key>       requires the cosignature of this witness
-              --log <address>       searches the platform's whole log for entries that the archive leaves out
-            With an address, the log is always searched. For a private space, put an access token in DAO_TOKEN.
+              --strict              exits with 4 if the verdict is UNCONFIRMED, or has limits
+            With an address, the log is always searched. For a private space, use an auditor's link,
+            or put an access token in DAO_TOKEN.
             Exits with 0 if all holds, 1 after a discrepancy, 2 if it cannot check, and 3 if the vote is not logged.\
             """;
-
     private static final Set<String> NAMES =
             Set.of("--receipt", "--checkpoint", "--key", "--witness", "--log");
+    private static final int MAX_FILE = 1 << 20;
 
     static VerifyOptions parse(String[] arguments) throws CannotVerifyException {
-        Map<String, List<String>> given = byName(arguments);
-        if (given.getOrDefault("", List.of()).size() != 1) {
+        Arguments given = new Arguments(arguments, NAMES, Set.of("--strict"), USAGE);
+        if (given.plain().size() != 1) {
             throw new CannotVerifyException(
                     "Name one archive, or the address of one proposal.\n" + USAGE);
         }
-        List<SignedNote> earlier = each(given, "--checkpoint", VerifyOptions::checkpoint);
-        List<String> log = given.getOrDefault("--log", List.of());
-        if (earlier.size() > 1 || log.size() > 1) {
-            throw new CannotVerifyException("Give --checkpoint and --log only once.");
-        }
-        return new VerifyOptions(
-                given.getOrDefault("", List.of()).getFirst(),
-                each(given, "--receipt", VerifyOptions::receipt),
-                earlier.isEmpty() ? null : earlier.getFirst(),
-                each(given, "--key", VerifyOptions::key),
-                each(given, "--witness", VerifyOptions::key),
-                log.isEmpty() ? null : log.getFirst());
+        return of(given.plain().getFirst(), given);
     }
 
-    /** The values of each option; other words are under the empty name. */
-    private static Map<String, List<String>> byName(String[] arguments)
-            throws CannotVerifyException {
-        Map<String, List<String>> given = new HashMap<>();
-        Iterator<String> words = List.of(arguments).iterator();
-        while (words.hasNext()) {
-            String word = words.next();
-            boolean isOption = word.startsWith("--");
-            if (isOption && !(NAMES.contains(word) && words.hasNext())) {
-                throw new CannotVerifyException(
-                        word
-                                + (NAMES.contains(word)
-                                        ? " needs a value.\n"
-                                        : " is not an option.\n")
-                                + USAGE);
-            }
-            given.computeIfAbsent(isOption ? word : "", _ -> new ArrayList<>())
-                    .add(isOption ? words.next() : word);
-        }
-        return given;
+    static VerifyOptions of(String source, Arguments given) throws CannotVerifyException {
+        Optional<String> earlier = given.one("--checkpoint");
+        return new VerifyOptions(
+                source,
+                each(given, "--receipt", VerifyOptions::receipt),
+                earlier.isEmpty() ? null : checkpoint(earlier.get()),
+                TrustedKeys.parse(given.all("--key")),
+                each(given, "--witness", VerifyOptions::key),
+                given.one("--log").orElse(null),
+                !given.all("--strict").isEmpty());
     }
 
     private interface Reader<T> {
         T read(String value) throws CannotVerifyException;
     }
 
-    private static <T> List<T> each(Map<String, List<String>> given, String name, Reader<T> reader)
+    private static <T> List<T> each(Arguments given, String name, Reader<T> reader)
             throws CannotVerifyException {
         List<T> values = new ArrayList<>();
-        for (String value : given.getOrDefault(name, List.of())) {
+        for (String value : given.all(name)) {
             values.add(reader.read(value));
         }
         return values;
@@ -130,8 +111,8 @@ record VerifyOptions(
 
     /** Also as Windows saves it: with a byte order mark, in UTF-16, or with its line ends. */
     static String text(String file) throws CannotVerifyException {
-        try {
-            byte[] bytes = Files.readAllBytes(Path.of(file));
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            byte[] bytes = in.readNBytes(MAX_FILE);
             boolean isUtf16 = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;
             return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
                     .replace("\uFEFF", "")

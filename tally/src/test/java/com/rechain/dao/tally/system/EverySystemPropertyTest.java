@@ -118,7 +118,11 @@ class EverySystemPropertyTest {
                     rounds.stream().anyMatch(round -> round.tieBreak().equals(listed));
             case Trace.Spending(var offers) ->
                     offers.stream().anyMatch(offer -> offer.tieBreak().equals(listed));
-            case Trace.Summed(), Trace.Pairs(_), Trace.Paths(_, _, _), Trace.Election(_, _, _) ->
+            case Trace.Summed(),
+                    Trace.Sealed _,
+                    Trace.Pairs(_),
+                    Trace.Paths(_, _, _),
+                    Trace.Election(_, _, _) ->
                     false;
         };
     }

@@ -29,7 +29,7 @@ class EarlierVotesTest {
             assertThat(list(release.getPath("votes/decided")))
                     .hasSize(8)
                     .allSatisfy(
-                            vote -> assertThat(verify(0, arguments(vote))).contains("VERIFIED"));
+                            vote -> assertThat(verify(0, arguments(vote))).contains("\nVERIFIED"));
         }
     }
 
@@ -42,7 +42,7 @@ class EarlierVotesTest {
                 .doesNotContain("WRONG");
     }
 
-    /** The archive of a vote, and all its receipts. */
+    /** The archive of a vote, all its receipts, and the key of its platform. */
     private String[] arguments(Path vote) throws IOException {
         Path copies = Files.createDirectory(folder.resolve(vote.getFileName().toString()));
         List<String> words = new ArrayList<>();
@@ -52,6 +52,12 @@ class EarlierVotesTest {
                 words.add("--receipt");
             }
             words.add(Files.copy(file, copies.resolve(name)).toString());
+            if (name.endsWith(".zip")) {
+                try (FileSystem archive = FileSystems.newFileSystem(copies.resolve(name))) {
+                    Files.readAllLines(archive.getPath("keys.txt"))
+                            .forEach(key -> words.addAll(List.of("--key", key)));
+                }
+            }
         }
         return words.toArray(String[]::new);
     }

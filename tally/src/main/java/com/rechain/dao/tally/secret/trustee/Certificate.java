@@ -1,10 +1,14 @@
 package com.rechain.dao.tally.secret.trustee;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.group.BrokenException;
 import com.rechain.dao.tally.secret.group.Messages;
 import com.rechain.dao.tally.secret.group.Point;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The keys with which a trustee signs and receives messages: the first round. */
 public final class Certificate {
@@ -43,6 +47,14 @@ public final class Certificate {
                 keys.path("context").equals(seat.toJson()),
                 "a certificate is for another place in a group");
         return new Certificate(signed, verification, Messages.point(keys.path("encryption")));
+    }
+
+    static Fingerprint fingerprint(List<Certificate> group) {
+        return Fingerprint.of(
+                group.stream()
+                        .map(one -> one.signed.message())
+                        .collect(Collectors.joining("\n"))
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     Point verification() {

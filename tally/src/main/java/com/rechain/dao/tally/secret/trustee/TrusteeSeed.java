@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.secret.group.Base58;
 import com.rechain.dao.tally.secret.group.BrokenException;
 import com.rechain.dao.tally.secret.group.Ciphertext;
@@ -15,6 +16,7 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
@@ -74,6 +76,18 @@ public record TrusteeSeed(String text) {
      * The third round: the share is the sum of the values received. The server keeps it, encrypted.
      */
     public JsonNode share(Ceremony ceremony, int index, List<JsonNode> polynomials) {
+        return share(ceremony, index, polynomials, Messages.object());
+    }
+
+    /** The same, with the key of the log signed and encrypted beside the share. */
+    public JsonNode share(
+            Ceremony ceremony, int index, List<JsonNode> polynomials, Fingerprint logKey) {
+        return share(
+                ceremony, index, polynomials, Messages.object().put("log_key", logKey.digits()));
+    }
+
+    private JsonNode share(
+            Ceremony ceremony, int index, List<JsonNode> polynomials, ObjectNode kept) {
         BigInteger share = BigInteger.ZERO;
         for (int i = 0; i < polynomials.size(); i++) {
             List<Point> coefficients = ceremony.checkPolynomial(i + 1, polynomials.get(i));
@@ -93,15 +107,25 @@ public record TrusteeSeed(String text) {
         return Messages.object()
                 .put(
                         "private_key",
-                        send(
-                                Point.of(receiving()),
-                                Messages.object().put("decryption_key", share.toString())))
+                        send(Point.of(receiving()), kept.put("decryption_key", share.toString())))
                 .set("public_key", key);
     }
 
     /** The secret of the share, from the {@code private_key} of the third round. */
     public BigInteger open(String privateKey) {
         return receive(Point.of(signing()), privateKey, "decryption_key");
+    }
+
+    /** The key that the log had during the ceremony; empty for a share that was made without it. */
+    public Optional<Fingerprint> logKey(String privateKey) {
+        return Fingerprint.parse(receive(Point.of(signing()), privateKey).path("log_key").asText());
+    }
+
+    /** Whether one of the certificates of a group is that of this seed. */
+    public boolean isIn(Trustees.Group group) {
+        return group.certificates().stream()
+                .map(Certificate::verification)
+                .anyMatch(Point.of(signing())::equals);
     }
 
     @Override
@@ -137,6 +161,10 @@ public record TrusteeSeed(String text) {
     }
 
     private BigInteger receive(Point sender, String encrypted, String field) {
+        return Scalars.parse(Messages.text(receive(sender, encrypted).path(field)));
+    }
+
+    private JsonNode receive(Point sender, String encrypted) {
         JsonNode json = Messages.parse(encrypted);
         Ciphertext key = Ciphertext.read(json, Point::parse);
         byte[] plain =
@@ -151,8 +179,7 @@ public record TrusteeSeed(String text) {
         BrokenException.unless(
                 sent.path("recipient").asText().equals(Point.of(receiving()).toString()),
                 "a message is for another trustee");
-        return Scalars.parse(
-                Messages.text(Messages.parse(Messages.text(sent.path("message"))).path(field)));
+        return Messages.parse(Messages.text(sent.path("message")));
     }
 
     private static byte[] aes(int mode, Point key, Point alpha, byte[] input) {

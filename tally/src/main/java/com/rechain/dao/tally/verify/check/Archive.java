@@ -3,26 +3,40 @@ package com.rechain.dao.tally.verify.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.tally.record.ArchiveFile;
-import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Reads the files of an archive. Whatever cannot be read is an {@link UnreadableException}. */
 public final class Archive {
     private static final int PROGRESS_EVERY = 100_000;
 
-    private final ZipFile zip;
+    private static final int MAX_FILE = 32 << 20;
+    private static final int MAX_LINE = 4 << 20;
+
+    private final ArchiveContents contents;
     private final Findings findings;
 
     public Archive(ZipFile zip, Findings findings) {
-        this.zip = zip;
+        this(ArchiveContents.of(zip), findings);
+    }
+
+    /** An archive that was unpacked. */
+    public Archive(Path folder, Findings findings) throws IOException {
+        this(ArchiveContents.of(folder), findings);
+    }
+
+    private Archive(ArchiveContents contents, Findings findings) {
+        this.contents = contents;
         this.findings = findings;
+        contents.others()
+                .forEach(name ->
+                        findings.note("%s is no part of an archive, and is not checked.", name));
     }
 
     /** A file of the archive is missing, or does not have its format. */
@@ -36,31 +50,53 @@ public final class Archive {
 
     <T> T read(ArchiveFile file, Function<String, T> parser) {
         try (InputStream in = open(file)) {
-            return parser.apply(new String(in.readAllBytes(), UTF_8));
+            byte[] bytes = in.readNBytes(MAX_FILE);
+            if (in.read() >= 0) {
+                throw new IOException("it is larger than 32 MB");
+            }
+            return parser.apply(new String(bytes, UTF_8));
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
             throw new UnreadableException(file.path(), e);
         }
     }
 
+    /** Lines end with a line feed. A carriage return is part of its line. */
     void eachLine(ArchiveFile file, Consumer<String> reader) {
         long number = 1;
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(open(file), UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                reader.accept(line);
-                if (number++ % PROGRESS_EVERY == 0) {
-                    findings.progress("  %s: %,d lines", file.path(), number - 1);
+        try (InputStream in = open(file)) {
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            byte[] part = new byte[1 << 16];
+            for (int length = in.read(part); length >= 0; length = in.read(part)) {
+                int start = 0;
+                for (int at = 0; at < length; at++) {
+                    if (part[at] == '\n') {
+                        line.write(part, start, at - start);
+                        start = at + 1;
+                        reader.accept(line.toString(UTF_8));
+                        line.reset();
+                        if (number++ % PROGRESS_EVERY == 0) {
+                            findings.progress("  %s: %,d lines", file.path(), number - 1);
+                        }
+                    }
                 }
+                line.write(part, start, length - start);
+                if (line.size() > MAX_LINE) {
+                    throw new IOException("it is longer than 4 MB");
+                }
+            }
+            if (line.size() > 0) {
+                reader.accept(line.toString(UTF_8));
             }
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
             throw new UnreadableException(file.path() + ", line " + number + ",", e);
         }
     }
 
+    boolean has(ArchiveFile file) {
+        return contents.has(file);
+    }
+
     InputStream open(ArchiveFile file) throws IOException {
-        ZipEntry entry = zip.getEntry(file.path());
-        if (entry == null) {
-            throw new IOException("the archive has no such file");
-        }
-        return zip.getInputStream(entry);
+        return contents.open(file);
     }
 }

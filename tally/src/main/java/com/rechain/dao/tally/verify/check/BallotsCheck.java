@@ -30,9 +30,6 @@ public final class BallotsCheck {
     private final Map<UUID, Integer> revisions = new HashMap<>();
     private final Set<String> missing = new HashSet<>();
 
-    /** For the entry of each ballot, how many ballots it has replaced. */
-    private final int[] replaced;
-
     private Map<UUID, BigInteger> takenBack = Map.of();
 
     public BallotsCheck(
@@ -49,8 +46,6 @@ public final class BallotsCheck {
         this.findings = findings;
         count = new Recount(vote, secret, findings);
         rulesHash = vote.rules().hash();
-
-        replaced = new int[entries.count()];
     }
 
     /**
@@ -72,8 +67,19 @@ public final class BallotsCheck {
                 });
         takenBack = electorate.takenBack(revisions.keySet());
         archive.eachLine(ArchiveFile.BALLOTS, line -> check(Fields.json(line)));
-        if (records.isLogged()) {
-            checkReplaced();
+        if (archive.has(ArchiveFile.REPLACED)) {
+            archive.eachLine(
+                    ArchiveFile.REPLACED,
+                    line -> records.revisions().open(ReceiptFields.of(Fields.json(line))));
+        }
+        if (vote.rules().isSecret()) {
+            records.revisions().requireAllOpened();
+        }
+        long unlabelled = records.revisions().finish(records.hasAllBallots());
+        if (unlabelled > 0) {
+            records.cannotProve(
+                    "that %,d entries without content are replaced ballots, and not dropped ballots or another result",
+                    unlabelled);
         }
     }
 
@@ -82,7 +88,13 @@ public final class BallotsCheck {
         count.finish(
                 electorate.eligible(revisions.keySet(), vote.rules().countsRepresented()),
                 electorate.root(),
-                revisions.size());
+                revisions.size(),
+                records.isFormat2());
+    }
+
+    /** Whether the rules decide this secret vote without decrypting it. */
+    public boolean staysSealed() {
+        return count.staysSealed();
     }
 
     /** The revision of a voter's ballot that counts; 0 if there is none. */
@@ -119,12 +131,13 @@ public final class BallotsCheck {
                 "The choice of %s is not the one on the receipt.",
                 voterId);
         findings.require(
-                Objects.equals(reason == null ? null : Sha256.hex(reason), ballot.reasonHash()),
+                Objects.equals(reason == null ? null : Sha256.hex(reason), ballot.reasonHash())
+                        && (reason != null || stored.path("reason").isNull()),
                 "The reason of %s is not the one on the receipt.",
                 voterId);
         missing.remove(receipt.hash());
         checkRules(ballot);
-        if (records.isLogged()) {
+        if (records.hasAllBallots() || entries.has(ballot.hash())) {
             checkEntry(ballot);
         }
         count(voterId, receipt, Fields.weight(stored, "weight"));
@@ -153,7 +166,7 @@ public final class BallotsCheck {
                 number.isPresent(),
                 "The ballot of %s is not in the log: it was changed or added.",
                 ballot.voterId())) {
-            replaced[number.getAsInt()] = ballot.revision() - 1;
+            records.revisions().claim(number.getAsInt(), ballot);
             findings.require(
                     records.isOpenAt(number.getAsInt()),
                     "The ballot of %s was logged while the vote was not open.",
@@ -182,23 +195,5 @@ public final class BallotsCheck {
                 cast,
                 weight);
         count.add(voterId, receipt.choice(), weight);
-    }
-
-    /**
-     * The archive does not show replaced ballots. So each entry without content must be one that a
-     * later ballot says that it has replaced.
-     */
-    private void checkReplaced() {
-        long open = 0;
-        boolean inOrder = true;
-        for (int number = 0; number < replaced.length; number++) {
-            open += entries.isExplained(number) ? -replaced[number] : 1;
-            inOrder &= open >= 0;
-        }
-        findings.require(
-                open <= 0,
-                "The log has %d entries of this vote that the archive does not explain: a ballot was dropped, changed, or put back to an earlier one.",
-                open);
-        findings.require(inOrder, "A ballot replaces more ballots than the log has before it.");
     }
 }

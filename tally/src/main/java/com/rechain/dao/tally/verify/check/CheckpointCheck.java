@@ -2,6 +2,7 @@ package com.rechain.dao.tally.verify.check;
 
 import com.rechain.dao.tally.log.MerkleProofs;
 import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedNote;
 import com.rechain.dao.tally.record.ArchiveFile;
@@ -38,6 +39,27 @@ public final class CheckpointCheck {
         return checkpoint;
     }
 
+    /** The fingerprint of the archive's own key, if that has signed its checkpoint. */
+    public Optional<Fingerprint> signer() {
+        return signerOf(note);
+    }
+
+    /** The same for another checkpoint. */
+    public Optional<Fingerprint> signerOf(SignedNote other) {
+        return signer(other, keys).map(NoteKey::fingerprint);
+    }
+
+    /** Whether the archive has what {@link #continues} needs for this checkpoint. */
+    public boolean canCompare(Checkpoint other) {
+        return other.size() == 0
+                || other.size() == checkpoint.size()
+                || archive.read(
+                        ArchiveFile.CONSISTENCY,
+                        text ->
+                                other.size() < checkpoint.size()
+                                        && text.startsWith("old " + other.size() + "\n"));
+    }
+
     /** The keys that the platform publishes. */
     public List<NoteKey> keys() {
         return List.copyOf(keys);
@@ -53,7 +75,8 @@ public final class CheckpointCheck {
                 .ifPresentOrElse(
                         key ->
                                 findings.note(
-                                        "Checkpoint %d is signed by %s", checkpoint.size(), key),
+                                        "Checkpoint %d is signed by %s, whose fingerprint is %s",
+                                        checkpoint.size(), key, key.fingerprint()),
                         () ->
                                 findings.add(
                                         "The checkpoint has no valid signature by a key %s.",

@@ -7,9 +7,13 @@ import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.tally.rules.Rules;
 import java.math.BigInteger;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +30,13 @@ public final class ElectorateCheck {
     private final Map<UUID, Delegate> delegates = new HashMap<>();
     private final List<DelegatedWeight> flows = new ArrayList<>();
     private final MerkleTree tree = new MerkleTree();
+    private final Rules rules;
+
+    /** The ids of the last leaves, which are those of the invitees. */
+    private final Deque<UUID> lastLeaves = new ArrayDeque<>();
+
+    private final int invitees;
+    private final BigInteger oneVote;
     private BigInteger total = BigInteger.ZERO;
 
     /** What an entry says that it has received, and the flows that were read for it. */
@@ -36,26 +47,27 @@ public final class ElectorateCheck {
      */
     private record DelegatedWeight(List<UUID> via, UUID target, BigInteger amount) {}
 
-    private ElectorateCheck(Findings findings) {
+    private ElectorateCheck(Rules rules, RecordCheck records, Findings findings) {
+        this.rules = rules;
+        invitees = records.field(VoteRecord.Kind.ELECTORATE, "invitees").asInt();
+        oneVote = BigInteger.TEN.pow(records.weightDecimals());
         this.findings = findings;
     }
 
     public static ElectorateCheck run(
             Archive archive, ShownVote vote, RecordCheck records, Findings findings) {
-        ElectorateCheck check = new ElectorateCheck(findings);
+        ElectorateCheck check = new ElectorateCheck(vote.rules(), records, findings);
         archive.eachLine(ArchiveFile.ELECTORATE, check::readEntry);
         findings.require(
                 check.root().equals(Fields.json(vote.document()).path("electorateRoot").asText()),
                 "The electorate is not the one that was frozen: a voter or a weight was changed, added or dropped.");
         archive.eachLine(ArchiveFile.FLOWS, check::readFlow);
         check.checkFlows();
-        archive.read(
-                ArchiveFile.RECORDS,
-                _ -> {
-                    records.all(VoteRecord.Kind.INVITEE_ADMITTED)
-                            .forEach(admitted -> check.admit(admitted.fields()));
-                    return check;
-                });
+        try {
+            check.admit(records);
+        } catch (IllegalArgumentException e) {
+            throw new Archive.UnreadableException(ArchiveFile.RECORDS.path(), e);
+        }
         return check;
     }
 
@@ -97,6 +109,15 @@ public final class ElectorateCheck {
         BigInteger received = Fields.weight(entry, "receivedWeight");
         tree.append(MerkleTree.leafHash(line.getBytes(UTF_8)));
         total = total.add(own);
+        lastLeaves.add(voterId);
+        if (lastLeaves.size() > invitees) {
+            lastLeaves.remove();
+        }
+        findings.require(
+                !rules.oneMemberOneVote() || own.signum() == 0 || own.equals(oneVote),
+                "Voter %s has the weight %s, though each member has one vote.",
+                voterId,
+                own);
         findings.require(
                 weights.put(voterId, own.add(received)) == null,
                 "Voter %s is twice in the electorate.",
@@ -118,6 +139,10 @@ public final class ElectorateCheck {
             findings.add("Weight flows to %s, who has received none in the electorate.", target);
             return;
         }
+        findings.require(
+                rules.delegation().depth() > 0,
+                "Weight flows to %s, though the rules allow no delegation.",
+                target);
         delegate.sources().append(MerkleTree.leafHash(line.getBytes(UTF_8)));
         flows.add(new DelegatedWeight(people, target, Fields.weight(flow, "amount")));
     }
@@ -153,12 +178,37 @@ public final class ElectorateCheck {
     }
 
     /** An invited person votes with the account that has accepted the invitation. */
-    private void admit(JsonNode admitted) {
-        UUID voterId = Fields.id(admitted, "voterId");
-        BigInteger weight = weights.remove(Fields.id(admitted, "inviteeId"));
+    private void admit(RecordCheck records) {
+        boolean areMarked = !records.field(VoteRecord.Kind.ELECTORATE, "invitees").isMissingNode();
+        Set<UUID> open = new HashSet<>(areMarked ? lastLeaves : weights.keySet());
         findings.require(
-                weight != null && weights.putIfAbsent(voterId, weight) == null,
-                "Voter %s was admitted without an open invitation, or had a vote already.",
-                voterId);
+                invitees == 0 || rules.inviteesEligible(),
+                "The electorate has invitees, though the rules admit none.");
+        List<RecordCheck.Logged> admissions = records.all(VoteRecord.Kind.INVITEE_ADMITTED);
+        BigInteger admitted = BigInteger.ZERO;
+        for (RecordCheck.Logged admission : admissions) {
+            UUID inviteeId = Fields.id(admission.fields(), "inviteeId");
+            UUID voterId = Fields.id(admission.fields(), "voterId");
+            BigInteger weight = weights.getOrDefault(inviteeId, BigInteger.ZERO);
+            if (findings.require(
+                    open.remove(inviteeId)
+                            && !delegates.containsKey(inviteeId)
+                            && weights.putIfAbsent(voterId, weight) == null,
+                    "Voter %s was admitted without an open invitation, or had a vote already.",
+                    voterId)) {
+                weights.remove(inviteeId);
+                admitted = admitted.add(weight);
+            }
+        }
+        if (!admissions.isEmpty()) {
+            findings.note(
+                    "%,d invited people were admitted after the start, with the weight %s of %s.",
+                    admissions.size(), admitted, total);
+        }
+        if (!admissions.isEmpty() && !areMarked) {
+            records.cannotProve(
+                    "that the %,d people who were admitted have the weight of invitees, and not of members",
+                    admissions.size());
+        }
     }
 }

@@ -1,12 +1,17 @@
 package com.rechain.dao.tally.verify.check;
 
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
-/** Prints and counts the discrepancies, and prints the progress. */
+/**
+ * Prints and counts the discrepancies, keeps what an archive cannot prove, and prints the progress.
+ */
 public final class Findings {
     private final PrintStream out;
     private final PrintStream progress;
+    private final List<String> limits = new ArrayList<>();
     private long discrepancies;
 
     public Findings(PrintStream out, PrintStream progress) {
@@ -32,6 +37,15 @@ public final class Findings {
         out.println("       " + text(fact, values));
     }
 
+    /** Notes what the log has too little to prove, as a clause that begins with "that". */
+    public void cannotProve(String clause, Object... values) {
+        limits.add(text(clause, values));
+    }
+
+    public List<String> limits() {
+        return List.copyOf(limits);
+    }
+
     public void progress(String step, Object... values) {
         progress.println(text(step, values));
     }
@@ -43,6 +57,6 @@ public final class Findings {
     /** Values come from the archive, which must not be able to write on the terminal. */
     private static String text(String format, Object... values) {
         return String.format(Locale.ROOT, format, values)
-                .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
+                .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202A-\\u202E\\u2066-\\u2069]", "?");
     }
 }

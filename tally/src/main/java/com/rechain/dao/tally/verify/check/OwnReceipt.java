@@ -1,10 +1,15 @@
 package com.rechain.dao.tally.verify.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
+import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedReceipt;
 import com.rechain.dao.tally.record.RecordedBallot;
+import java.time.DateTimeException;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A receipt that a voter has kept, with its signature if the file has one. */
@@ -12,7 +17,11 @@ public final class OwnReceipt {
     private final ReceiptFields receipt;
     private final @Nullable String signature;
 
-    private OwnReceipt(ReceiptFields receipt, @Nullable String signature) {
+    private final Optional<Fingerprint> logKey;
+
+    private OwnReceipt(
+            ReceiptFields receipt, @Nullable String signature, Optional<Fingerprint> logKey) {
+        this.logKey = logKey;
         this.receipt = receipt;
         this.signature = signature;
     }
@@ -26,11 +35,29 @@ public final class OwnReceipt {
         JsonNode file = Fields.json(text);
         return new OwnReceipt(
                 ReceiptFields.of(file.has("receipt") ? file.path("receipt") : file),
-                file.path("receiptSignature").textValue());
+                file.path("receiptSignature").textValue(),
+                Fingerprint.parse(file.path("keyFingerprint").asText()));
+    }
+
+    /** Whether an answer of the platform is a whole receipt for this secret ballot. */
+    public static boolean isOf(JsonNode answer, UUID proposalId, EncryptedChoice choice) {
+        try {
+            ReceiptFields fields = ReceiptFields.of(answer);
+            return fields.hasItsHash()
+                    && fields.ballot().proposalId().equals(proposalId)
+                    && fields.ballot().choice().equals(choice.canonical());
+        } catch (IllegalArgumentException | DateTimeException _) {
+            return false;
+        }
     }
 
     public String hash() {
         return receipt.hash();
+    }
+
+    /** The key of the log when the receipt was saved. Only receipts of logged ballots name it. */
+    public Optional<Fingerprint> logKey() {
+        return logKey;
     }
 
     /** Checks that its ballot counts, or that a later one of the same voter does. */
@@ -52,7 +79,8 @@ public final class OwnReceipt {
                         "Your receipt does not have its hash: it was changed.")
                 && findings.require(isSigned(keys), "The signature of your receipt is not valid.")
                 && findings.require(
-                        !records.isLogged() || entries.has(receipt.hash()),
+                        (!records.hasAllBallots() && logKey.isEmpty())
+                                || entries.has(receipt.hash()),
                         "The ballot of your receipt is not in the log.")
                 && findings.require(
                         counted >= ballot.revision(),

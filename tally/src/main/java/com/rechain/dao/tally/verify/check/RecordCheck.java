@@ -1,13 +1,18 @@
 package com.rechain.dao.tally.verify.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.tally.record.CertifiedResult;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.record.VoteRecord.Kind;
+import com.rechain.dao.tally.rules.EndingRule;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +23,9 @@ import java.util.stream.Stream;
 public final class RecordCheck {
     private final ShownVote vote;
     private final Findings findings;
-    private final Map<String, List<Logged>> byKind = new HashMap<>();
+    private final Map<Kind, List<Logged>> byKind = new EnumMap<>(Kind.class);
+    private final RevisionCheck revisions;
+    private boolean reliesOnFormat1;
 
     /**
      * A record that is in the log.
@@ -27,26 +34,35 @@ public final class RecordCheck {
      */
     record Logged(int number, JsonNode fields) {}
 
-    private RecordCheck(ShownVote vote, Findings findings) {
+    private RecordCheck(ShownVote vote, VoteEntries entries, Findings findings) {
         this.vote = vote;
         this.findings = findings;
+        revisions = new RevisionCheck(entries, findings);
     }
 
     public static RecordCheck run(
             Archive archive, ShownVote vote, VoteEntries entries, Findings findings) {
-        RecordCheck check = new RecordCheck(vote, findings);
+        RecordCheck check = new RecordCheck(vote, entries, findings);
         archive.eachLine(ArchiveFile.RECORDS, line -> check.read(line, entries));
         check.byKind
                 .values()
                 .forEach(records -> records.sort(Comparator.comparingInt(Logged::number)));
+        check.revisions.explainLabelled(check::isOpenAt);
         if (check.isLogged()) {
             check.only(Kind.PUBLISHED).ifPresent(check::publication);
-            check.only(Kind.ELECTORATE).ifPresent(check::electorate);
-            if (vote.hasResult()) {
-                check.only(Kind.RESULT).ifPresent(check::result);
-            }
-            check.end();
         }
+        findings.require(
+                check.isLogged() || !vote.needsLog(),
+                "The archive has no record PUBLISHED, but votes with these rules are always logged.");
+        if (check.hasAllBallots()) {
+            check.only(Kind.ELECTORATE).ifPresent(check::electorate);
+        }
+        // A vote that ran when the log began has only its later records.
+        if (entries.count() > 0 && vote.hasResult()) {
+            check.only(Kind.RESULT).ifPresent(check::result);
+        }
+        check.end();
+        check.page(archive);
         return check;
     }
 
@@ -55,13 +71,53 @@ public final class RecordCheck {
         return !all(Kind.PUBLISHED).isEmpty();
     }
 
+    /** Whether the vote passes only because it has the first format of the log. */
+    public boolean reliesOnFormat1() {
+        return reliesOnFormat1;
+    }
+
+    boolean hasAllBallots() {
+        return isLogged() || !all(Kind.ELECTORATE).isEmpty();
+    }
+
+    boolean isFormat2() {
+        return all(Kind.PUBLISHED).stream()
+                        .anyMatch(published -> published.fields().has(VoteRecord.LOG_FORMAT))
+                || vote.needsFormat2();
+    }
+
+    /** Notes what only the first format leaves open. In a later vote, it is a discrepancy. */
+    void cannotProve(String clause, Object... values) {
+        if (findings.require(!isFormat2(), "The archive does not show " + clause + ".", values)) {
+            reliesOnFormat1 = true;
+            findings.cannotProve(clause, values);
+        }
+    }
+
+    RevisionCheck revisions() {
+        return revisions;
+    }
+
     List<Logged> all(Kind kind) {
-        return byKind.getOrDefault(kind.name(), List.of());
+        return byKind.getOrDefault(kind, List.of());
+    }
+
+    /** A field of the first record of a kind; missing if there is no such record. */
+    JsonNode field(Kind kind, String name) {
+        return all(kind).isEmpty()
+                ? MissingNode.getInstance()
+                : all(kind).getFirst().fields().path(name);
+    }
+
+    int weightDecimals() {
+        return Math.clamp(field(Kind.ELECTORATE, "weightDecimals").asInt(), 0, 99);
     }
 
     /** Whether the vote was open at this place among its entries. */
     boolean isOpenAt(int number) {
-        return all(Kind.ELECTORATE).stream().allMatch(opened -> opened.number() < number)
+        return Stream.of(Kind.ELECTORATE, Kind.SECRET_SETUP)
+                        .flatMap(kind -> all(kind).stream())
+                        .allMatch(opened -> opened.number() < number)
                 && Stream.of(Kind.SECRET_TALLY, Kind.RESULT)
                         .flatMap(kind -> all(kind).stream())
                         .allMatch(closed -> closed.number() > number);
@@ -69,15 +125,35 @@ public final class RecordCheck {
 
     private void read(String line, VoteEntries entries) {
         JsonNode fields = Fields.json(line);
-        String kind = Fields.text(fields, "kind");
+        String name = Fields.text(fields, "kind");
+        Kind kind =
+                Stream.of(Kind.values())
+                        .filter(one -> one.name().equals(name) && belongs(one))
+                        .findFirst()
+                        .orElse(null);
         OptionalInt number = entries.explain(Sha256.hex(line));
-        if (findings.require(
+        if (kind == null) {
+            findings.add("A record %s is no part of such a vote.", name);
+        } else if (findings.require(
                 number.isPresent() && Fields.id(fields, "proposalId").equals(vote.id()),
                 "A record %s is not in the log: it was changed or added.",
                 kind)) {
-            byKind.computeIfAbsent(kind, _ -> new ArrayList<>())
-                    .add(new Logged(number.getAsInt(), fields));
+            if (kind == Kind.BALLOT) {
+                revisions.addLabel(number.getAsInt(), fields);
+            } else {
+                byKind.computeIfAbsent(kind, _ -> new ArrayList<>())
+                        .add(new Logged(number.getAsInt(), fields));
+            }
         }
+    }
+
+    private boolean belongs(Kind kind) {
+        return switch (kind) {
+            case SECRET_SETUP, SECRET_TALLY -> vote.rules().isSecret();
+            case INVITEE_ADMITTED -> vote.rules().inviteesEligible();
+            case RESULT -> vote.hasResult();
+            case PUBLISHED, ELECTORATE, END_MOVED, CANCELED, BALLOT -> true;
+        };
     }
 
     Optional<Logged> only(Kind kind) {
@@ -99,8 +175,7 @@ public final class RecordCheck {
         if (published.fields().hasNonNull("bodyHash")) {
             compare(published, "bodyHash", Sha256.hex(vote.body()), "text, or a file in it,");
         } else {
-            findings.note(
-                    "The log does not commit to the text: it was published during an upgrade.");
+            findings.cannotProve("that the text is the one that was published");
         }
         compare(published, "rulesHash", vote.rules().hash(), "hash of the rules");
         compare(published, "spaceId", frame.spaceId(), "space");
@@ -121,16 +196,47 @@ public final class RecordCheck {
 
     private void result(Logged certified) {
         compare(certified, "resultHash", Sha256.hex(vote.document()), "result");
+        findings.require(
+                Stream.of(Kind.ELECTORATE, Kind.SECRET_SETUP, Kind.SECRET_TALLY, Kind.END_MOVED)
+                        .flatMap(kind -> all(kind).stream())
+                        .allMatch(step -> step.number() < certified.number()),
+                "The result was logged before the vote was over.");
     }
 
     private void end() {
-        List<Logged> moves = all(Kind.END_MOVED);
-        compare(
-                moves.isEmpty() ? all(Kind.PUBLISHED).getFirst() : moves.getLast(),
-                "endsAt",
-                vote.frame().endsAt(),
-                "end");
+        Stream.concat(all(Kind.PUBLISHED).stream(), all(Kind.END_MOVED).stream())
+                .reduce((_, later) -> later)
+                .ifPresent(last -> compare(last, "endsAt", vote.frame().endsAt(), "end"));
+        EndingRule ending = vote.rules().ending();
+        Instant end = vote.frame().endsAt();
+        Instant scheduled = vote.frame().scheduledEndsAt();
+        findings.require(
+                (ending.mayEndEarly() || !end.isBefore(scheduled))
+                        && !end.isAfter(scheduled.plusSeconds(ending.extensionSeconds())),
+                "The end was moved from %s to %s, which the rules do not allow.",
+                scheduled,
+                end);
+        if (!end.equals(scheduled)) {
+            findings.note("The vote ended at %s instead of %s.", end, scheduled);
+        }
         findings.require(all(Kind.CANCELED).isEmpty(), "The log says that this vote was canceled.");
+    }
+
+    private void page(Archive archive) {
+        if (archive.has(ArchiveFile.PAGE)) {
+            findings.require(
+                    archive.read(
+                            ArchiveFile.PAGE,
+                            page ->
+                                    page.equals(
+                                            ArchivePage.of(
+                                                    vote.title(),
+                                                    vote.body(),
+                                                    Fields.json(vote.document()),
+                                                    weightDecimals()))),
+                    "%s does not show this vote as it is.",
+                    ArchiveFile.PAGE.path());
+        }
     }
 
     void compare(Logged record, String field, Object shown, String what) {

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.system.SealedDecision;
 import com.rechain.dao.tally.system.SummedSystem;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
@@ -27,6 +29,7 @@ final class Recount {
     private final int options;
     private final Tally tally;
     private Count cast = Count.ZERO;
+    private boolean staysSealed;
 
     Recount(ShownVote vote, @Nullable SecretCheck secret, Findings findings) {
         this.vote = vote;
@@ -57,11 +60,15 @@ final class Recount {
         }
     }
 
-    void finish(Eligible eligible, String electorateRoot, int ballots) {
+    boolean staysSealed() {
+        return staysSealed;
+    }
+
+    void finish(Eligible eligible, String electorateRoot, int ballots, boolean isFormat2) {
         if (findings.require(
                 cast.weight().compareTo(eligible.weight()) <= 0,
                 "The result does not follow from the ballots: they have more weight than the electorate.")) {
-            decide(eligible)
+            decide(eligible, isFormat2)
                     .ifPresent(decision -> {
                         compare(
                                 Fields.json(vote.document()),
@@ -79,15 +86,28 @@ final class Recount {
         }
     }
 
-    private Optional<Decision> decide(Eligible eligible) {
+    private Optional<Decision> decide(Eligible eligible, boolean isFormat2) {
         Rules rules = vote.rules();
+        if (secret == null) {
+            return Optional.of(system.decide(tally, options, rules, eligible));
+        }
+        Optional<Decision> sealed = SealedDecision.of(rules, options, cast, eligible);
+        Optional<Sums> sums = secret.finish();
+        staysSealed = sealed.isPresent();
+        if (!vote.hasResult() || secret.data().isEmpty()) {
+            return Optional.empty();
+        }
+        if (sums.isEmpty()) {
+            findings.require(staysSealed, "The result was never decrypted.");
+            return sealed;
+        }
+        findings.require(
+                !(staysSealed && isFormat2),
+                "The totals were decrypted, though too few have voted for that.");
         // Sums of other ballots are a discrepancy already, and may have more weight than any
         // decision allows.
-        return secret == null
-                ? Optional.of(system.decide(tally, options, rules, eligible))
-                : secret.finish()
-                        .filter(sums -> sums.cast().equals(cast))
-                        .map(sums -> SummedSystem.of(rules).decide(sums, rules, eligible));
+        return sums.filter(found -> found.cast().equals(cast))
+                .map(found -> SummedSystem.of(rules).decide(found, rules, eligible));
     }
 
     private void compare(JsonNode certified, JsonNode counted) {

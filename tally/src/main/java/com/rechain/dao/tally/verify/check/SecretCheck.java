@@ -97,7 +97,6 @@ public final class SecretCheck {
         if (checked == null || !vote.hasResult()) {
             return Optional.empty();
         }
-        findings.require(checked.totals() != null, "The result was never decrypted.");
         return Optional.ofNullable(checked.totals())
                 .map(totals -> secretVote().sums(totals, checked.tally().cast()));
     }
@@ -144,13 +143,26 @@ public final class SecretCheck {
                 .ifPresent(tally ->
                         records.compare(
                                 tally, "tallyHash", read.tallyHash(), "set of encrypted ballots"));
-        Trustees.Group last = read.trustees().groups().getLast();
-        findings.note(
-                last.first() == 1
-                        ? "The ballots are secret. The server alone held the key."
-                        : "The ballots are secret. The key needs the server and %d of %d trustees.",
-                last.threshold(),
-                last.keys().size());
+        keyHolders(read.trustees(), records);
+    }
+
+    private void keyHolders(Trustees trustees, RecordCheck records) {
+        try {
+            Optional<Trustees.Group> group = trustees.ofSpace();
+            JsonNode ids = records.field(VoteRecord.Kind.SECRET_SETUP, "trusteeIds");
+            findings.require(
+                    ids.size() == group.map(found -> found.keys().size()).orElse(0),
+                    "The log names other trustees than those who hold the key.");
+            group.ifPresentOrElse(
+                    found ->
+                            findings.note(
+                                    "The ballots are secret. The key needs the server and %d of %d trustees, whose group is %s.",
+                                    found.threshold(), found.keys().size(), found.fingerprint()),
+                    () -> findings.note("The ballots are secret. The server alone held the key."));
+        } catch (BrokenException e) {
+            findings.add(
+                    "The encrypted election is not valid: %s.", String.valueOf(e.getMessage()));
+        }
     }
 
     private SecretVote secretVote() {

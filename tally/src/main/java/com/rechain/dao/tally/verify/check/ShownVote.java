@@ -7,6 +7,7 @@ import com.rechain.dao.tally.record.CertifiedResult;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -44,13 +45,24 @@ public record ShownVote(
         return !(rules().isSecret() && outcome.equals("TALLYING"));
     }
 
+    /** Whether its rules are younger than the log. */
+    boolean needsLog() {
+        return rules().isSecret() || needsFormat2();
+    }
+
+    /** Whether its rules are younger than the labels of ballots. */
+    boolean needsFormat2() {
+        return rules().oneMemberOneVote() || rules().provisions().leastBallots() > 1;
+    }
+
     Rules rules() {
         return frame.rules();
     }
 
     private static JsonNode ofKnownFormat(String text) {
         JsonNode vote = Fields.json(text);
-        if (vote.path("format").asInt() != ArchiveFile.FORMAT) {
+        if (!Set.of(ArchiveFile.FORMAT, ArchiveFile.SEALED_FORMAT)
+                .contains(vote.path("format").asInt())) {
             throw new IllegalArgumentException(
                     "its format is "
                             + vote.path("format")

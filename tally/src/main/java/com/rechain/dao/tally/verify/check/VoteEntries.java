@@ -27,6 +27,8 @@ public final class VoteEntries {
 
     private final BitSet explained = new BitSet();
     private int count;
+    private long firstPosition = -1;
+    private long lastPosition = -1;
 
     private VoteEntries() {}
 
@@ -43,7 +45,11 @@ public final class VoteEntries {
                     if (!parts.matches()) {
                         throw new IllegalArgumentException("a position and a hash are expected");
                     }
-                    positions.add(Long.parseLong(parts.group(1)));
+                    entries.lastPosition = Long.parseLong(parts.group(1));
+                    if (entries.count == 0) {
+                        entries.firstPosition = entries.lastPosition;
+                    }
+                    positions.add(entries.lastPosition);
                     hashes.add(parts.group(2));
                     findings.require(
                             entries.numbers.put(hashes.getLast(), entries.count++) == null,
@@ -69,6 +75,21 @@ public final class VoteEntries {
         return numbers.containsKey(hash);
     }
 
+    /** The position in the log of the vote's first entry; -1 if it has none. */
+    public long firstPosition() {
+        return firstPosition;
+    }
+
+    /** The position in the log of the vote's last entry; -1 if it has none. */
+    public long lastPosition() {
+        return lastPosition;
+    }
+
+    /** The number of an entry within the vote; -1 if there is none. */
+    int numberOf(String hash) {
+        return numbers.getOrDefault(hash, -1);
+    }
+
     /** Notes that the content of an entry is known. Returns its number within the vote. */
     OptionalInt explain(String hash) {
         Integer number = numbers.get(hash);
@@ -79,11 +100,15 @@ public final class VoteEntries {
         return OptionalInt.of(number);
     }
 
+    void explain(int number) {
+        explained.set(number);
+    }
+
     boolean isExplained(int number) {
         return explained.get(number);
     }
 
-    int count() {
+    public int count() {
         return count;
     }
 }

@@ -1,0 +1,65 @@
+package com.rechain.dao.tally.system;
+
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Sums;
+import com.rechain.dao.tally.exact.Rational;
+import com.rechain.dao.tally.outcome.Arithmetic;
+import com.rechain.dao.tally.outcome.Bars;
+import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Measures;
+import com.rechain.dao.tally.outcome.Trace;
+import com.rechain.dao.tally.outcome.Verdict;
+import com.rechain.dao.tally.rules.QuorumBase;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.SystemName;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides a secret vote from its turnout, if its totals must stay encrypted. */
+public final class SealedDecision {
+    private SealedDecision() {}
+
+    /** Empty if the totals are to be decrypted. */
+    public static Optional<Decision> of(Rules rules, int options, Count cast, Eligible eligible) {
+        if (cast.isZero()) {
+            Sums none =
+                    new Sums(Collections.nCopies(options, BigInteger.ZERO), BigInteger.ZERO, cast);
+            return Optional.of(SummedSystem.of(rules).decide(none, rules, eligible));
+        }
+        // The choices are unknown, so all weight counts for whatever the quorum measures.
+        Rational all = Rational.of(cast.weight());
+        Arithmetic quorum =
+                Arithmetic.quorum(
+                        rules.quorum(),
+                        new Measures(all, all, Rational.ZERO, Rational.ZERO, cast, eligible));
+        boolean isMissed =
+                !quorum.holds()
+                        && rules.quorum().base() != QuorumBase.AGAINST
+                        && !rules.provisions().survey();
+        if (!isMissed && cast.ballots() >= rules.provisions().leastBallots()) {
+            return Optional.empty();
+        }
+        Verdict verdict = verdict(rules, quorum);
+        return Optional.of(
+                new Decision(
+                        verdict,
+                        verdict == Verdict.SUCCEEDED ? List.of(Basic.FOR) : List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Collections.nCopies(options, Rational.ZERO),
+                        cast,
+                        Bars.of(quorum),
+                        isMissed ? Trace.Sealed.QUORUM : Trace.Sealed.FEW_BALLOTS));
+    }
+
+    private static Verdict verdict(Rules rules, Arithmetic quorum) {
+        if (rules.provisions().survey()) {
+            return Verdict.SURVEY_DONE;
+        }
+        boolean cannotObject = rules.system() == SystemName.OPTIMISTIC && !quorum.holds();
+        return cannotObject ? Verdict.SUCCEEDED : Verdict.NO_QUORUM;
+    }
+}

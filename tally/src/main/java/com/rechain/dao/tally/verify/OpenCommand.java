@@ -1,0 +1,124 @@
+package com.rechain.dao.tally.verify;
+
+import com.rechain.dao.tally.note.Fingerprint;
+import com.rechain.dao.tally.secret.archive.PublicData;
+import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.secret.group.Point;
+import com.rechain.dao.tally.secret.trustee.PartialDecryption;
+import com.rechain.dao.tally.secret.trustee.Trustees;
+import com.rechain.dao.tally.verify.check.Findings;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * {@code ./dao secret open}: a trustee decrypts once, for a vote of the own group that has ended,
+ * in the log whose key the trustee knows.
+ */
+final class OpenCommand {
+    private static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
+
+    /** The 14 days in which trustees open a result, and one for a wrong clock. */
+    private static final Duration OPEN_WITHIN = Duration.ofDays(15);
+
+    private final VerifyOptions options;
+    private final PlatformClient platform;
+    private final UUID proposalId;
+    private final String token;
+    private final SecretMain.Device device;
+    private final Findings findings;
+
+    OpenCommand(VerifyOptions options, String token, SecretMain.Device device, Findings findings)
+            throws CannotVerifyException {
+        this.options = options;
+        platform = PlatformClient.of(options.source());
+        proposalId = PlatformClient.proposalIn(options.source());
+        this.token = token;
+        this.device = device;
+        this.findings = findings;
+    }
+
+    /**
+     * @param expected the number of ballots, if the trustee has named it
+     */
+    String run(RecoverySheet sheet, Optional<String> expected)
+            throws CannotVerifyException, IOException, InterruptedException {
+        String encrypted =
+                platform.call(proposalId, "/secret/share", token, null).path("share").asText();
+        BigInteger share = sheet.seed().open(encrypted);
+        Verification.Sealed sealed =
+                VerifyMain.verify(options, PlatformClient.ENCRYPTED_ARCHIVE, token, findings)
+                        .sealed()
+                        .filter(_ -> findings.discrepancies() == 0)
+                        .orElseThrow(() -> refusal("the checks have failed"));
+        PublicData data = sealed.data();
+        Trustees.Group group =
+                data.trustees()
+                        .ofSpace()
+                        .filter(found ->
+                                sheet.seed().isIn(found) && found.keys().contains(Point.of(share)))
+                        .orElseThrow(() -> refusal("this code is of no trustee of this vote"));
+        TrusteeMemory memory = TrusteeMemory.of(device.memory(), sheet);
+        require(
+                memory.group().orElse(group.fingerprint()).equals(group.fingerprint()),
+                "the vote has other trustees than the group that you know");
+        Fingerprint known =
+                memory.logKey().or(() -> sheet.seed().logKey(encrypted)).orElse(sealed.logKey());
+        require(
+                known.equals(sealed.logKey()) || !options.keys().isEmpty(),
+                "the log is signed by another key than %s, which you know. If the operator has announced a new key to all, give it with --key"
+                        .formatted(known));
+        checkTime(sealed.vote().frame().endsAt());
+        require(
+                sealed.mayBeOpened(),
+                "too few have voted, so the rules decide this vote without it");
+        require(
+                !memory.hasOpenedOther(proposalId, data.tallyHash()),
+                "you have opened other totals of this vote before");
+        String ballots = String.format(Locale.ROOT, "%,d", data.counted().size());
+        require(
+                expected.map(number -> number.equals(Integer.toString(data.counted().size())))
+                        .orElseGet(() ->
+                                device.person()
+                                        .test(
+                                                "Open the totals of "
+                                                        + ballots
+                                                        + " ballots?"
+                                                        + (memory.isNew()
+                                                                ? " This computer cannot know if you have opened this vote elsewhere; if so, do not."
+                                                                : ""))),
+                "you have not confirmed that the vote has " + ballots + " ballots");
+        memory.remember(group.fingerprint(), sealed.logKey(), proposalId, data.tallyHash());
+        platform.call(
+                proposalId,
+                "/secret/decryption",
+                token,
+                Messages.object()
+                        .put(
+                                "decryption",
+                                PartialDecryption.make(data.election(), data.tally(), share)));
+        return "Your part for the totals of " + ballots + " ballots is sent.";
+    }
+
+    private void checkTime(Instant end) throws CannotVerifyException {
+        Instant now = device.clock().instant();
+        require(
+                !now.plus(CLOCK_ERROR).isBefore(end),
+                "by the clock of this computer the vote runs until " + end);
+        require(now.isBefore(end.plus(OPEN_WITHIN)), "the vote ended more than 14 days ago");
+    }
+
+    private static void require(boolean holds, String otherwise) throws CannotVerifyException {
+        if (!holds) {
+            throw refusal(otherwise);
+        }
+    }
+
+    private static CannotVerifyException refusal(String why) {
+        return new CannotVerifyException("Nothing was decrypted, because " + why + ".");
+    }
+}

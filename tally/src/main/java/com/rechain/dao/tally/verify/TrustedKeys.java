@@ -1,0 +1,37 @@
+package com.rechain.dao.tally.verify;
+
+import com.rechain.dao.tally.note.Fingerprint;
+import com.rechain.dao.tally.note.NoteKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The keys of the log that a reader knows from elsewhere, whole or by their fingerprints. */
+record TrustedKeys(List<NoteKey> whole, List<Fingerprint> fingerprints) {
+    static TrustedKeys parse(List<String> typed) throws CannotVerifyException {
+        List<NoteKey> whole = new ArrayList<>();
+        List<Fingerprint> fingerprints = new ArrayList<>();
+        for (String text : typed) {
+            NoteKey.parse(text.strip()).ifPresent(whole::add);
+            Fingerprint.parse(text).ifPresent(fingerprints::add);
+            if (NoteKey.parse(text.strip()).isEmpty() && Fingerprint.parse(text).isEmpty()) {
+                throw new CannotVerifyException(
+                        text
+                                + " is no verifier key, which has the form name+id+key, and no fingerprint, which has 32 digits and letters.");
+            }
+        }
+        return new TrustedKeys(whole, fingerprints);
+    }
+
+    boolean isEmpty() {
+        return whole.isEmpty() && fingerprints.isEmpty();
+    }
+
+    /** The whole keys, and those of {@code offered} that have one of the fingerprints. */
+    List<NoteKey> among(List<NoteKey> offered) {
+        return Stream.concat(
+                        whole.stream(),
+                        offered.stream().filter(key -> fingerprints.contains(key.fingerprint())))
+                .toList();
+    }
+}

@@ -1,0 +1,159 @@
+package com.rechain.dao.tally.verify;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.ballot.BallotCheck;
+import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.note.InclusionProof;
+import com.rechain.dao.tally.note.NoteKey;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.secret.Credential;
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.tally.secret.EncryptedBallot;
+import com.rechain.dao.tally.secret.SecretVote;
+import com.rechain.dao.tally.secret.group.BrokenException;
+import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.secret.trustee.Trustees;
+import com.rechain.dao.tally.system.VotingSystem;
+import com.rechain.dao.tally.verify.check.CheckpointCheck;
+import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.check.OwnReceipt;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** {@code ./dao secret vote}: encrypts only to the key that the log has for the vote. */
+final class VoteCommand {
+    private final PlatformClient platform;
+    private final UUID proposalId;
+    private final TrustedKeys trusted;
+    private final String token;
+    private final Findings findings;
+
+    VoteCommand(VerifyOptions options, String token, Findings findings)
+            throws CannotVerifyException {
+        platform = PlatformClient.of(options.source());
+        proposalId = PlatformClient.proposalIn(options.source());
+        trusted = options.keys();
+        this.token = token;
+        this.findings = findings;
+    }
+
+    /** Returns the receipt. */
+    String run(String typed) throws CannotVerifyException, IOException, InterruptedException {
+        JsonNode proposal = platform.call(proposalId, "", token, null);
+        if (!(Rules.parse(proposal.path("rules")) instanceof Parsed.Accepted<Rules>(Rules rules)
+                && rules.isSecret())) {
+            throw new CannotVerifyException("This is no published secret vote.");
+        }
+        SecretVote vote = new SecretVote(proposalId, rules, proposal.path("choices").size());
+        Choice choice =
+                choice(
+                        vote,
+                        typed.equals("-") ? new String(System.in.readAllBytes(), UTF_8) : typed);
+        JsonNode handed = platform.call(proposalId, "/ballot/credential", token, null);
+        Election election = Election.parse(handed.path("election").asText());
+        BrokenException.unless(
+                vote.isHeldAs(election), "The platform has sent the election of another vote.");
+        checkKey(election, handed.path("trustees").asText(), handed.path("setup").asText());
+        checkWording(proposal, handed.path("published").asText());
+        String ballot =
+                EncryptedBallot.encrypt(
+                        election,
+                        new Credential(handed.path("credential").asText()),
+                        vote.ticks(choice));
+        JsonNode receipt =
+                platform.call(
+                        proposalId, "/ballot", token, Messages.object().put("encrypted", ballot));
+        BrokenException.unless(
+                OwnReceipt.isOf(receipt, proposalId, EncryptedChoice.of(ballot)),
+                "The ballot was sent, but the answer is not its receipt. It may not count.");
+        return receipt.toString();
+    }
+
+    private void checkKey(Election election, String trusteesText, String setup)
+            throws CannotVerifyException, InterruptedException {
+        BrokenException.unless(
+                !setup.isEmpty(),
+                "Nothing was sent: the platform does not show the vote's key in its log. It may need an upgrade.");
+        JsonNode record = Messages.parse(setup);
+        BrokenException.unless(
+                record.path("kind").asText().equals(VoteRecord.Kind.SECRET_SETUP.name())
+                        && record.path("proposalId").asText().equals(proposalId.toString())
+                        && record.path("electionHash").asText().equals(Sha256.hex(election.text()))
+                        && record.path("trusteesHash").asText().equals(Sha256.hex(trusteesText))
+                        && isLogged(new LogEntry(proposalId, Sha256.hex(setup))),
+                "Nothing was sent: the key that the platform hands out is not the one in its log.");
+        Trustees trustees = Trustees.check(trusteesText);
+        BrokenException.unless(
+                trustees.key().equals(election.key()),
+                "Nothing was sent: the key is not that of the trustees.");
+        trustees.ofSpace()
+                .ifPresentOrElse(
+                        group ->
+                                findings.progress(
+                                        "The key needs the server and %d of %d trustees, whose group is %s.",
+                                        group.threshold(),
+                                        group.keys().size(),
+                                        group.fingerprint()),
+                        () -> findings.progress("The server alone holds the key."));
+    }
+
+    /** An election has only the numbers of the options. */
+    private void checkWording(JsonNode proposal, String published)
+            throws CannotVerifyException, InterruptedException {
+        JsonNode record = Messages.parse(published.isEmpty() ? "{}" : published);
+        BrokenException.unless(
+                record.path("kind").asText().equals(VoteRecord.Kind.PUBLISHED.name())
+                        && Stream.of("title", "choices")
+                                .allMatch(name -> record.path(name).equals(proposal.path(name)))
+                        && record.path("bodyHash")
+                                .asText()
+                                .equals(Sha256.hex(proposal.path("body").asText()))
+                        && isLogged(new LogEntry(proposalId, Sha256.hex(published))),
+                "Nothing was sent: the text or the options that the platform shows are not those in its log.");
+        findings.progress(
+                "The log has the vote %s with the options %s.",
+                record.path("title"), record.path("choices"));
+    }
+
+    private boolean isLogged(LogEntry entry) throws CannotVerifyException, InterruptedException {
+        String proof =
+                new String(platform.readLog("proof/" + proposalId + "/" + entry.hash()), UTF_8);
+        List<NoteKey> published =
+                Messages.parse(new String(platform.readLog("keys"), UTF_8))
+                        .path("checkpoints")
+                        .valueStream()
+                        .flatMap(one -> NoteKey.parse(one.path("key").asText()).stream())
+                        .toList();
+        return InclusionProof.parse(proof)
+                .filter(found -> found.includes(entry))
+                .flatMap(found ->
+                        CheckpointCheck.signer(
+                                found.checkpoint(),
+                                trusted.isEmpty() ? published : trusted.among(published)))
+                .isPresent();
+    }
+
+    private static Choice choice(SecretVote vote, String typed) throws CannotVerifyException {
+        if (!(StrictJson.parse(typed) instanceof Parsed.Accepted<JsonNode>(JsonNode json))) {
+            throw new CannotVerifyException(
+                    "The choice must be JSON, such as 1, [2,3] or {\"1\":5}.");
+        }
+        return switch (VotingSystem.of(vote.rules().system())
+                .check(json, vote.options(), vote.rules())) {
+            case BallotCheck.Valid(Choice choice) -> choice;
+            case BallotCheck.Invalid(Fault broken) ->
+                    throw new CannotVerifyException(broken.message());
+        };
+    }
+}

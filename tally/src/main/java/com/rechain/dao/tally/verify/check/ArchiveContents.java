@@ -1,0 +1,94 @@
+package com.rechain.dao.tally.verify.check;
+
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.secret.archive.PublicData;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/** Finds the files of an archive: as it was downloaded, unpacked, or packed again in a folder. */
+final class ArchiveContents {
+    private static final int MAX_FILES = 1_000;
+    private static final Set<String> NAMES =
+            Stream.of(ArchiveFile.values())
+                    .map(file -> key(file.path()))
+                    .collect(Collectors.toSet());
+
+    /** Files that macOS and Windows add. */
+    private static final Pattern OF_SYSTEM =
+            Pattern.compile("[.]_.*|[.]ds_store|thumbs[.]db|desktop[.]ini");
+
+    private final Map<String, PublicData.Source> files = new HashMap<>();
+    private final List<String> others = new ArrayList<>();
+
+    private ArchiveContents() {}
+
+    static ArchiveContents of(ZipFile zip) {
+        ArchiveContents contents = new ArchiveContents();
+        zip.stream()
+                .forEach(entry -> contents.add(entry.getName(), () -> zip.getInputStream(entry)));
+        return contents;
+    }
+
+    static ArchiveContents of(Path folder) throws IOException {
+        ArchiveContents contents = new ArchiveContents();
+        try (Stream<Path> paths = Files.walk(folder, 3)) {
+            paths.filter(Files::isRegularFile)
+                    .forEach(path ->
+                            contents.add(
+                                    folder.relativize(path).toString(),
+                                    () -> Files.newInputStream(path)));
+        }
+        return contents;
+    }
+
+    boolean has(ArchiveFile file) {
+        return files.containsKey(key(file.path()));
+    }
+
+    InputStream open(ArchiveFile file) throws IOException {
+        PublicData.Source source = files.get(key(file.path()));
+        if (source == null) {
+            throw new IOException("the archive has no such file");
+        }
+        return source.open();
+    }
+
+    /** The files that no check reads; none if this is no archive at all. */
+    List<String> others() {
+        return has(ArchiveFile.VOTE) ? others : List.of();
+    }
+
+    /** Programs that unpack differ in which of two files they keep, so no name may come twice. */
+    private void add(String path, PublicData.Source source) {
+        String name = key(path);
+        if (NAMES.contains(name)) {
+            if (files.put(name, source) != null) {
+                throw new Archive.UnreadableException(
+                        name, new IOException("there are two files of this name"));
+            }
+        } else if (!name.isEmpty() && !OF_SYSTEM.matcher(name).matches()) {
+            others.add(path);
+        }
+        if (others.size() > MAX_FILES) {
+            throw new Archive.UnreadableException(
+                    "The archive", new IOException("it has more than 1,000 files"));
+        }
+    }
+
+    private static String key(String path) {
+        return path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1)
+                .toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,265 @@
+package com.rechain.dao.tally.verify.hostile;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.log.MerkleTree;
+import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.record.ArchivePage;
+import com.rechain.dao.tally.record.BallotLabel;
+import com.rechain.dao.tally.record.CertifiedResult;
+import com.rechain.dao.tally.record.EligibleVoter;
+import com.rechain.dao.tally.record.RecordedBallot;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.system.VotingSystem;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A vote for or against, in the hands of an operator who can take each step honestly or not. Ada
+ * has the weight 4, Bob has 2 and the 1 that Dan delegates, and Cem has 1.
+ */
+final class OperatedVote {
+    static final UUID ID = UUID.fromString("0198f6a2-7c00-7000-8000-5a17c3e9b001");
+    static final UUID ADA = new UUID(0xa, 1);
+    static final UUID BOB = new UUID(0xb, 1);
+    static final UUID CEM = new UUID(0xc, 1);
+    static final UUID DAN = new UUID(0xd, 1);
+    static final UUID INVITEE = new UUID(0xe, 1);
+    static final Instant START = Instant.parse("2026-12-20T18:00:00Z");
+    static final Instant END = Instant.parse("2026-12-24T18:00:00Z");
+    static final List<String> CHOICES = List.of("For", "Against", "Abstain");
+    private static final String TITLE = "Plant <forty> trees?";
+    private static final String BODY = "Along the harbour & the \"old\" road.";
+    private static final String FLOW =
+            "{\"amount\":\"1\",\"ownerId\":\"%s\",\"path\":[{\"delegateId\":\"%s\"}]}"
+                    .formatted(DAN, BOB);
+
+    final SignedLog log;
+    final Rules rules;
+
+    /** The entries, the records and each voter's ballot that the archive shows. */
+    final List<LogEntry> shown = new ArrayList<>();
+
+    final List<String> records = new ArrayList<>();
+    final Map<UUID, RecordedBallot> ballots = new LinkedHashMap<>();
+    final List<RecordedBallot> replaced = new ArrayList<>();
+    final Map<UUID, BigInteger> weights = new HashMap<>();
+    final List<EligibleVoter> electorate = new ArrayList<>();
+
+    /** Whether the vote is logged as the first format did it. */
+    boolean isFormat1;
+
+    Instant end = END;
+    private String result;
+
+    OperatedVote(SignedLog log, String rules) {
+        this.log = log;
+        this.rules = Rules.parseWithDefaults(SystemName.BASIC, Messages.parse(rules)).orElseThrow();
+        String sources = HexFormat.of().formatHex(MerkleTree.leafHash(FLOW.getBytes(UTF_8)));
+        electorate.add(new EligibleVoter(ADA, BigInteger.valueOf(4), BigInteger.ZERO, null));
+        electorate.add(new EligibleVoter(BOB, BigInteger.TWO, BigInteger.ONE, sources));
+        Stream.of(CEM, DAN, INVITEE)
+                .limit(this.rules.inviteesEligible() ? 3 : 2)
+                .forEach(id ->
+                        electorate.add(
+                                new EligibleVoter(id, BigInteger.ONE, BigInteger.ZERO, null)));
+        electorate.forEach(voter ->
+                weights.put(voter.voterId(), voter.ownWeight().add(voter.receivedWeight())));
+    }
+
+    OperatedVote open() {
+        VoteRecord published =
+                record(VoteRecord.Kind.PUBLISHED)
+                        .with("spaceId", ADA)
+                        .with("title", TITLE)
+                        .with("bodyHash", Sha256.hex(BODY))
+                        .withAll("choices", CHOICES)
+                        .with("rulesHash", rules.hash())
+                        .with("startsAt", START)
+                        .with("endsAt", END);
+        VoteRecord frozen =
+                record(VoteRecord.Kind.ELECTORATE)
+                        .with("merkleRoot", electorateRoot())
+                        .with("weightDecimals", 0)
+                        .with("weightUnit", null);
+        append(isFormat1 ? published : published.with(VoteRecord.LOG_FORMAT, 2));
+        append(isFormat1 ? frozen : frozen.with("invitees", rules.inviteesEligible() ? 1 : 0));
+        return this;
+    }
+
+    OperatedVote admit(UUID inviteeId, UUID voterId) {
+        weights.put(voterId, weights.get(inviteeId));
+        append(
+                record(VoteRecord.Kind.INVITEE_ADMITTED)
+                        .with("inviteeId", inviteeId)
+                        .with("voterId", voterId));
+        return this;
+    }
+
+    OperatedVote cast(UUID voterId, String choice) {
+        RecordedBallot ballot =
+                ballot(
+                        voterId,
+                        choice,
+                        ballots.containsKey(voterId) ? ballots.get(voterId).revision() + 1 : 1);
+        if (!isFormat1) {
+            label(voterId, ballot.revision(), ballot.hash());
+        }
+        return count(ballot);
+    }
+
+    RecordedBallot ballot(UUID voterId, String choice, int revision) {
+        return new RecordedBallot(
+                ID,
+                voterId,
+                revision,
+                choice,
+                null,
+                weights.get(voterId),
+                rules.hash(),
+                salt(),
+                START.plusSeconds(log.entries.size()));
+    }
+
+    /** Logs a ballot without its label, and counts it. */
+    OperatedVote count(RecordedBallot ballot) {
+        Optional.ofNullable(ballots.put(ballot.voterId(), ballot)).ifPresent(replaced::add);
+        append(ballot.hash());
+        return this;
+    }
+
+    void label(UUID voterId, int revision, String hash) {
+        appendText(new BallotLabel(ID, voterId, revision, salt(), hash).canonical());
+    }
+
+    /** Counts the ballots that the archive shows. */
+    OperatedVote certify() {
+        VotingSystem system = VotingSystem.of(rules.system());
+        Tally tally = system.emptyTally(CHOICES.size());
+        ballots.values()
+                .forEach(ballot ->
+                        tally.add(
+                                new Choice.Option(Integer.parseInt(ballot.choice())),
+                                Count.ofOne(ballot.weight())));
+        return certify(system.decide(tally, CHOICES.size(), rules, eligible()));
+    }
+
+    OperatedVote certify(Decision decision) {
+        result = frame().document(eligible(), electorateRoot(), decision);
+        append(record(VoteRecord.Kind.RESULT).with("resultHash", Sha256.hex(result)));
+        return this;
+    }
+
+    Eligible eligible() {
+        return new Eligible(
+                electorate.stream()
+                        .map(EligibleVoter::ownWeight)
+                        .reduce(BigInteger.ZERO, BigInteger::add),
+                electorate.size());
+    }
+
+    String electorateRoot() {
+        MerkleTree tree = new MerkleTree();
+        electorate.forEach(voter -> tree.append(voter.leafHash()));
+        return HexFormat.of().formatHex(tree.root());
+    }
+
+    static VoteRecord record(VoteRecord.Kind kind) {
+        return new VoteRecord(kind, ID);
+    }
+
+    String append(VoteRecord record) {
+        return appendText(record.canonical(salt()));
+    }
+
+    String appendText(String record) {
+        records.add(record);
+        append(Sha256.hex(record));
+        return record;
+    }
+
+    void append(String hash) {
+        log.entries.add(new LogEntry(ID, hash));
+        shown.add(log.entries.getLast());
+    }
+
+    /** Keeps the records with this text out of the archive. Their entries stay in it. */
+    OperatedVote hide(String text) {
+        records.removeIf(record -> record.contains(text));
+        return this;
+    }
+
+    ObjectNode proposal() {
+        ObjectNode proposal =
+                Messages.object().put("id", ID.toString()).put("title", TITLE).put("body", BODY);
+        CHOICES.forEach(proposal.putArray("choices")::add);
+        return proposal.set("rules", rules.toJson());
+    }
+
+    /** The files of its archive. Before the result, that is the archive for trustees. */
+    Map<String, String> files() {
+        Map<String, String> files = new TreeMap<>(log.proving(shown));
+        String document = result == null ? frame().withoutCount(electorateRoot()) : result;
+        JsonNode parsed = Messages.parse(document);
+        files.put(
+                "vote.json",
+                proposal()
+                        .put("format", 1)
+                        .put("outcome", parsed.path("outcome").asText("TALLYING"))
+                        .without("id")
+                        .toString());
+        files.put("result.json", document);
+        files.put("records.jsonl", lines(records.stream()));
+        files.put("electorate.jsonl", lines(electorate.stream().map(EligibleVoter::canonical)));
+        files.put("flows.jsonl", FLOW + "\n");
+        files.put(
+                "ballots.jsonl",
+                lines(
+                        ballots.values().stream()
+                                .map(ballot ->
+                                        "{\"voterId\":\"%s\",\"choice\":%s,\"weight\":\"%s\",\"reason\":null,\"receipt\":%s}"
+                                                .formatted(
+                                                        ballot.voterId(),
+                                                        ballot.choice(),
+                                                        ballot.weight(),
+                                                        ballot.receipt(ballot.hash())))));
+        if (result != null) {
+            files.put("README.html", ArchivePage.of(TITLE, BODY, parsed, 0));
+        }
+        return files;
+    }
+
+    static String lines(Stream<String> lines) {
+        return lines.map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    private CertifiedResult frame() {
+        return new CertifiedResult(ID, ADA, CHOICES, rules, START, end, END);
+    }
+
+    private String salt() {
+        return Sha256.hex("salt " + log.entries.size()).substring(0, 32);
+    }
+}
