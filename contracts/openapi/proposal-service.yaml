@@ -1494,6 +1494,15 @@ components:
           - belenios-3.3.0
           description: "Makes ballots secret, by this protocol. For basic, optimistic,\
             \ single-choice, approval, budget and score."
+        oneMemberOneVote:
+          type: boolean
+          description: "Whether each voter has one vote, whatever weight the space\
+            \ gives them. Amounts in the rules then count votes."
+        leastBallots:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "The number of secret ballots below which nothing is decrypted,\
+            \ from 1 to 100,000; 1 if it is missing."
         edition:
           type: string
           enum:

@@ -791,6 +791,7 @@ components:
       - voters
       - invitees
       - inviteesWithWeight
+      - weightsDiffer
       properties:
         members:
           type: integer
@@ -816,6 +817,9 @@ components:
           - 5
           description: "Those of them whom the rule inviteesEligible counts: they\
             \ would get a weight above 0"
+        weightsDiffer:
+          type: boolean
+          description: Whether the weights above 0 are not all the same
     FinishSignInRequest:
       type: object
       required:

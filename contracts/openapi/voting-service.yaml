@@ -395,6 +395,13 @@ components:
           type: integer
           description: "The one of them that the published seed took, or the first\
             \ of several"
+        sealed:
+          type: string
+          enum:
+          - QUORUM
+          - FEW_BALLOTS
+          description: "Why the totals of a secret vote were never decrypted. All\
+            \ scores are then 0, and the quorum counts all weight that was cast"
         outcome:
           $ref: "#/components/schemas/Outcome"
     ResultBar:
@@ -813,6 +820,7 @@ components:
           - SEATS_OPEN
           - BUDGET_GRANTED
           - BUDGET_UNUSED
+          - SEALED
         text:
           type: string
         options:
@@ -835,11 +843,32 @@ components:
           type: string
         outcome:
           $ref: "#/components/schemas/Outcome"
+    AuditorLink:
+      type: object
+      required:
+      - expiresAt
+      - path
+      properties:
+        expiresAt:
+          description: Null if the vote has no link
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        path:
+          type:
+          - string
+          - "null"
+          description: The link without the platform's address; only in the answer
+            that makes it
     BallotCredential:
       type: object
       required:
       - election
       - credential
+      - trustees
+      - setup
+      - published
       properties:
         election:
           type: string
@@ -847,6 +876,17 @@ components:
         credential:
           type: string
           description: Signs my ballot
+        trustees:
+          type: string
+          description: "All who hold the key, as Belenios lists them, byte for byte"
+        setup:
+          type: string
+          description: "The record SECRET_SETUP, byte for byte. Encrypt only if it\
+            \ names this election and is in the log"
+        published:
+          type: string
+          description: "The record PUBLISHED, byte for byte. Encrypt only if it has\
+            \ the text and the options that the voter sees, and is in the log"
     BallotPreview:
       type: object
       required:
@@ -1174,6 +1214,7 @@ components:
       - castAt
       - receipt
       - receiptSignature
+      - keyFingerprint
       properties:
         proposalId:
           $ref: "#/components/schemas/UUID"
@@ -1207,6 +1248,12 @@ components:
         receiptSignature:
           type: string
           description: "The signature of the receipt, by a key of /log/keys"
+        keyFingerprint:
+          type:
+          - string
+          - "null"
+          description: The fingerprint of the log's key; null for a ballot from before
+            the log
     MyVote:
       type: object
       required:
@@ -1673,6 +1720,13 @@ components:
             type: string
           description: "Those of the second round; only for the trustees themselves,\
             \ during the third"
+    TrusteeReminder:
+      type: object
+      required:
+      - userId
+      properties:
+        userId:
+          $ref: "#/components/schemas/UUID"
     TrusteeShare:
       type: object
       required:
@@ -1718,7 +1772,7 @@ components:
         threshold:
           type: integer
           format: int32
-          description: How many of them must open a result
+          description: How many of them must open a result; more than half
           minimum: 2
     UUID:
       type: string
@@ -1974,6 +2028,311 @@ tags:
 - name: trustees
 - name: votes
 paths:
+  /api/v1/proposals/{id}/auditor-link:
+    get:
+      summary: Whether a vote has a link for an auditor
+      operationId: auditorLink
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The link as it is now
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AuditorLink"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no owner or admin"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you are no member of its space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    post:
+      summary: Makes a link that reads the archive of this vote without an account
+      description: "It lasts 90 days, and ends the link that the vote had before."
+      operationId: makeAuditorLink
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The link as it is now
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AuditorLink"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no owner or admin"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you are no member of its space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+    delete:
+      summary: Ends the auditor's link of a vote
+      operationId: endAuditorLink
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: The link as it is now
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AuditorLink"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no owner or admin"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, or you are no member of its space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
   /api/v1/proposals/{id}/ballot:
     delete:
       summary: Refuses to withdraw my ballot
@@ -2254,6 +2613,10 @@ paths:
               description: "The signature of the receipt, by a key of /log/keys"
               schema:
                 type: string
+            Key-Fingerprint:
+              description: The fingerprint of the log's key; keep it with the receipt
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -2263,6 +2626,10 @@ paths:
           headers:
             Receipt-Signature:
               description: "The signature of the receipt, by a key of /log/keys"
+              schema:
+                type: string
+            Key-Fingerprint:
+              description: The fingerprint of the log's key; keep it with the receipt
               schema:
                 type: string
           content:
@@ -2999,6 +3366,12 @@ paths:
           type: integer
           format: int64
           minimum: 0
+      - description: "What follows the # in an auditor's link. It takes the place\
+          \ of a sign-in."
+        name: Auditor-Link
+        in: header
+        schema:
+          type: string
       responses:
         "200":
           description: The archive
@@ -4800,6 +5173,157 @@ paths:
                 $ref: "#/components/schemas/Problem"
       security:
       - accessToken: []
+  /api/v1/proposals/{id}/secret/reminders:
+    post:
+      summary: Asks a trustee again to open the result
+      operationId: remindOfResult
+      tags:
+      - votes
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TrusteeReminder"
+        required: true
+      responses:
+        "204":
+          description: The trustee is told
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no owner, admin or trustee"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such proposal, you are no member of its space,\
+            \ or it is no secret vote that has opened"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: the result does not wait for this person,\
+            \ or they were reminded in the last ten minutes"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
   /api/v1/proposals/{id}/secret/share:
     get:
       summary: "My encrypted share of the key, as a trustee of this vote"
@@ -5208,7 +5732,7 @@ paths:
                 $ref: "#/components/schemas/Trustees"
         "400":
           description: "malformed-request: the people are not different members, or\
-            \ fewer than the threshold"
+            \ the threshold is not more than half of them and at most all"
           content:
             application/problem+json:
               schema:
@@ -5579,6 +6103,165 @@ paths:
                     status: 422
                     detail: Explains what is wrong with this request.
                     code: invalid-trustee-message
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "503":
+          description: "unavailable: the membership cannot be checked now"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unavailable:
+                  value:
+                    type: urn:rechain-dao:problem:unavailable
+                    title: The service cannot answer at the moment
+                    status: 503
+                    detail: Explains what is wrong with this request.
+                    code: unavailable
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{spaceId}/trustees/{groupId}/reminders:
+    post:
+      summary: Asks a trustee again to take part in the ceremony
+      operationId: remindOfCeremony
+      tags:
+      - trustees
+      parameters:
+      - name: groupId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - name: spaceId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TrusteeReminder"
+        required: true
+      responses:
+        "200":
+          description: The trustees
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Trustees"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: you are no owner, admin or trustee"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space, or you are no member of it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "state-conflict: the ceremony does not wait for this person,\
+            \ or they were reminded in the last ten minutes"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  value:
+                    type: urn:rechain-dao:problem:state-conflict
+                    title: The current state does not allow this
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: state-conflict
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "413":
+          description: payload-too-large
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                payload-too-large:
+                  value:
+                    type: urn:rechain-dao:problem:payload-too-large
+                    title: The request body is too large
+                    status: 413
+                    detail: Explains what is wrong with this request.
+                    code: payload-too-large
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "415":
+          description: unsupported-media-type
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unsupported-media-type:
+                  value:
+                    type: urn:rechain-dao:problem:unsupported-media-type
+                    title: The media type of the body is not supported here
+                    status: 415
+                    detail: Explains what is wrong with this request.
+                    code: unsupported-media-type
                     traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
           description: "unavailable: the membership cannot be checked now"

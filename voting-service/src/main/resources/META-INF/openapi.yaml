@@ -208,6 +208,12 @@ components:
         winners: {type: array, items: {type: integer}, description: "The options that carried, the first first"}
         tied: {type: array, items: {type: integer}, description: Options that share the lead or the last places}
         drawn: {type: integer, description: "The one of them that the published seed took, or the first of several"}
+        sealed:
+          type: string
+          enum: [QUORUM, FEW_BALLOTS]
+          description: >-
+            Why the totals of a secret vote were never decrypted. All scores are then 0, and the quorum counts all weight
+            that was cast
         outcome: {$ref: "#/components/schemas/Outcome"}
     ResultBar:
       description: >-
@@ -405,7 +411,7 @@ components:
           type: string
           enum: [DRAWN, SURVEY, QUORUM_MISSED, OBJECTION_REACHED, OBJECTION_MISSED, VETO_REACHED, LEVEL, LEVEL_DEFEATED,
             NO_SUPPORT, APPROVAL_REACHED, APPROVAL_MISSED, MINIMUM_APPROVAL_MISSED, DEFAULT_OPTION_AHEAD, AHEAD,
-            SEATS_WON, SEATS_OPEN, BUDGET_GRANTED, BUDGET_UNUSED]
+            SEATS_WON, SEATS_OPEN, BUDGET_GRANTED, BUDGET_UNUSED, SEALED]
         text: {type: string}
         options: {type: array, items: {$ref: "#/components/schemas/NamedOption"}}
     OutcomeStep:

@@ -60,7 +60,9 @@ enum RequestKind {
         if (uri.indexOf('?') > 0 && SEARCH.matcher(uri).find()) {
             return SEARCHES;
         }
-        return signedIn || route.priority() == Priority.EXPORT ? READS : null;
+        boolean readsTheLog =
+                route.template().startsWith("/log/") && !route.template().equals("/log/*");
+        return signedIn || readsTheLog || route.priority() == Priority.EXPORT ? READS : null;
     }
 
     private static RequestKind ofWrite(HttpMethod method, String path) {

@@ -83,6 +83,7 @@ public final class PublicRoutes {
                                 .unshared(),
                         readOnly("/api/v1/proposals/*/tally", VOTING),
                         plain("/api/v1/proposals/*/secret/**", VOTING).unshared(),
+                        plain("/api/v1/proposals/*/auditor-link", VOTING).unshared(),
                         plain("/api/v1/spaces/*/trustees/**", VOTING).unshared(),
                         readOnly("/api/v1/proposals/*/result", VOTING),
                         readOnly("/api/v1/proposals/*/result/export", VOTING)
@@ -98,8 +99,10 @@ public final class PublicRoutes {
                         readOnly("/api/v1/users/me/votes", VOTING),
                         readOnly("/api/v1/vote-summaries", VOTING),
                         readOnly("/log/*", VOTING),
-                        readOnly("/log/proof/*/*", VOTING).with(Priority.EXPORT),
-                        readOnly("/log/tile/**", VOTING).with(Priority.EXPORT),
+                        // A device needs these two before it encrypts a ballot.
+                        readOnly("/log/proof/*/*", VOTING),
+                        readOnly("/log/tile/**", VOTING),
+                        readOnly("/log/tile/entries/**", VOTING).with(Priority.EXPORT),
                         plain("/api/v1/notifications/**", NOTIFICATION).unshared(),
                         plain("/api/v1/spaces/*/webhooks/**", NOTIFICATION),
                         plain("/api/v1/proposals/*/turnout/**", NOTIFICATION).unshared(),

@@ -45,6 +45,7 @@ final class WebFile implements LocalPage {
 
     private final String type;
     private final boolean isDocument;
+    private final boolean isDownload;
     private final String caching;
     private final String policy;
     private final Variant plain;
@@ -63,6 +64,7 @@ final class WebFile implements LocalPage {
         String ending = path.substring(path.lastIndexOf('.') + 1);
         this.type = TYPES.getOrDefault(ending, "application/octet-stream");
         this.isDocument = ending.equals("html");
+        this.isDownload = path.startsWith("/downloads/");
         // The name of an asset changes with its content.
         this.caching = path.startsWith("/assets/") ? FOR_A_YEAR : "no-cache";
         this.policy = ending.equals("svg") ? DRAWING_POLICY : POLICY + allowed;
@@ -88,6 +90,9 @@ final class WebFile implements LocalPage {
             return;
         }
         headers.set(HttpHeaders.CONTENT_TYPE, type);
+        if (isDownload) {
+            headers.set(HttpHeaders.CONTENT_DISPOSITION, "attachment");
+        }
         if (variant.coding() != null) {
             headers.set(HttpHeaders.CONTENT_ENCODING, variant.coding());
         }

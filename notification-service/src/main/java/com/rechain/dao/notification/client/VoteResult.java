@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param system the voting system, such as {@code ranked-choice}
  * @param scores in the order of the options
  * @param winners the numbers of options, from 1; so is {@code tied}
+ * @param sealed why the totals of a secret vote were never decrypted; otherwise null
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record VoteResult(
@@ -19,7 +20,8 @@ public record VoteResult(
         Cast cast,
         List<Score> scores,
         List<Integer> winners,
-        List<Integer> tied) {
+        List<Integer> tied,
+        @Nullable String sealed) {
 
     /**
      * All who could have voted.

@@ -7,6 +7,7 @@ import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.log.LogSigner;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -60,20 +61,25 @@ public class BallotReads {
     private final ReplicaReads replica;
     private final LogSigner signer;
 
-    BallotReads(PrimaryFirstReads reads, ReplicaReads replica, LogSigner signer) {
+    private final LogReads log;
+
+    BallotReads(PrimaryFirstReads reads, ReplicaReads replica, LogSigner signer, LogReads log) {
+        this.log = log;
         this.signer = signer;
         this.reads = reads;
         this.replica = replica;
     }
 
     public Optional<MyBallot> mine(Box box, UUID voterId) {
-        return reads.read(connection -> {
-            try (PreparedStatement select = connection.prepareStatement(MINE)) {
-                Columns.set(select, 1, box.proposalId());
-                Columns.set(select, 2, voterId);
-                return rows(select).stream().map(this::withReceipt).findFirst();
-            }
-        });
+        return reads.read(
+                        connection -> {
+                            try (PreparedStatement select = connection.prepareStatement(MINE)) {
+                                Columns.set(select, 1, box.proposalId());
+                                Columns.set(select, 2, voterId);
+                                return rows(select).stream().findFirst();
+                            }
+                        })
+                .map(this::withReceipt);
     }
 
     /** Current ballots of a proposal, sorted by each voter's first ballot, newest first. */
@@ -153,6 +159,7 @@ public class BallotReads {
                 ballot.ballotHash(),
                 ballot.castAt(),
                 row.receipt(),
-                signer.signReceipt(row.receipt()));
+                signer.signReceipt(row.receipt()),
+                log.existedAt(ballot.castAt()) ? signer.fingerprint() : null);
     }
 }

@@ -88,21 +88,31 @@ public class BallotResource {
     @APIResponse(
             responseCode = "201",
             description = "The receipt of a first ballot",
-            headers =
-                    @Header(
-                            name = BallotResponses.SIGNATURE_HEADER,
-                            description = SIGNATURE,
-                            schema = @Schema(type = SchemaType.STRING)),
+            headers = {
+                @Header(
+                        name = BallotResponses.SIGNATURE_HEADER,
+                        description = SIGNATURE,
+                        schema = @Schema(type = SchemaType.STRING)),
+                @Header(
+                        name = BallotResponses.FINGERPRINT_HEADER,
+                        description = "The fingerprint of the log's key; keep it with the receipt",
+                        schema = @Schema(type = SchemaType.STRING))
+            },
             content = @Content(schema = @Schema(implementation = Receipt.class)))
     @APIResponse(
             responseCode = "200",
             description =
                     "The receipt of a ballot that replaced another one, or was already stored",
-            headers =
-                    @Header(
-                            name = BallotResponses.SIGNATURE_HEADER,
-                            description = SIGNATURE,
-                            schema = @Schema(type = SchemaType.STRING)),
+            headers = {
+                @Header(
+                        name = BallotResponses.SIGNATURE_HEADER,
+                        description = SIGNATURE,
+                        schema = @Schema(type = SchemaType.STRING)),
+                @Header(
+                        name = BallotResponses.FINGERPRINT_HEADER,
+                        description = "The fingerprint of the log's key; keep it with the receipt",
+                        schema = @Schema(type = SchemaType.STRING))
+            },
             content = @Content(schema = @Schema(implementation = Receipt.class)))
     @APIResponse(
             responseCode = "400",

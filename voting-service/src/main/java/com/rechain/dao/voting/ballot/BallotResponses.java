@@ -38,6 +38,7 @@ public class BallotResponses {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     static final String SIGNATURE_HEADER = "Receipt-Signature";
+    static final String FINGERPRINT_HEADER = "Key-Fingerprint";
 
     private final String service;
     private final LogSigner signer;
@@ -148,6 +149,7 @@ public class BallotResponses {
         return Response.status(status)
                 .entity(receipt)
                 .type(MediaType.APPLICATION_JSON)
-                .header(SIGNATURE_HEADER, signer.signReceipt(receipt));
+                .header(SIGNATURE_HEADER, signer.signReceipt(receipt))
+                .header(FINGERPRINT_HEADER, signer.fingerprint());
     }
 }

@@ -30,7 +30,11 @@ public record MyBallot(
         Instant castAt,
         @JsonRawValue @Schema(implementation = Receipt.class) String receipt,
         @Schema(description = "The signature of the receipt, by a key of /log/keys")
-                String receiptSignature) {
+                String receiptSignature,
+        @Schema(
+                        description =
+                                "The fingerprint of the log's key; null for a ballot from before the log")
+                @Nullable String keyFingerprint) {
 
     CurrentBallot current() {
         return new CurrentBallot(

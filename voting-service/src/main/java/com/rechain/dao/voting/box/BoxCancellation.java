@@ -20,7 +20,11 @@ public final class BoxCancellation {
         /** It has too many voters, or too much weight. */
         TOO_LARGE,
         /** Its totals were not decrypted in time. */
-        NOT_OPENED
+        NOT_OPENED,
+        /** Too few of its trustees are still members when it is to open. */
+        TRUSTEES_LEFT,
+        /** It had ended when a backup without its result was restored. */
+        RESTORED
     }
 
     /** The payload of vote.failed.v1. */

@@ -91,6 +91,7 @@ public final class BoxCreation {
 
     private static VoteRecord logRecord(Box box, ProposalPublished published) {
         return new VoteRecord(VoteRecord.Kind.PUBLISHED, box.proposalId())
+                .with(VoteRecord.LOG_FORMAT, 2)
                 .with("spaceId", box.spaceId())
                 .with("title", published.title())
                 .with("bodyHash", published.bodyHash())

@@ -17,7 +17,9 @@ public final class Explanation {
     public static List<Step> of(JsonNode result) {
         List<Step> steps = new ArrayList<>();
         steps.add(Step.Turnout.of(result));
-        result.path("scores").forEach(score -> steps.add(Step.Score.of(score)));
+        if (!result.has("sealed")) {
+            result.path("scores").forEach(score -> steps.add(Step.Score.of(score)));
+        }
         if (result.has("quota")) {
             steps.add(new Step.Quota(result.path("quota").asText()));
         }

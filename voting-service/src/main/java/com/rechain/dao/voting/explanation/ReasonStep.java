@@ -30,7 +30,14 @@ record ReasonStep(StepCode code, String text, List<Option> options) implements S
                             "The published seed draws %s among those that are level.",
                             drawn(result, tied)));
         }
-        if (by != DecidedBy.DRAW) {
+        if (result.has("sealed")) {
+            reasons.add(
+                    of(
+                            StepCode.SEALED,
+                            "Too few have voted, so the secret ballots are never decrypted."));
+        }
+        boolean hasQuorum = by == DecidedBy.QUORUM && result.at("/quorum/holds").asBoolean();
+        if (by != DecidedBy.DRAW && !hasQuorum) {
             reasons.add(of(by, result, tied));
         }
         if (by == DecidedBy.SEATS && !tied.isEmpty() && !drawn) {

@@ -20,6 +20,7 @@ public enum StepCode {
     MINIMUM_APPROVAL,
 
     // What decided the vote.
+    SEALED,
     DRAWN,
     SURVEY,
     QUORUM_MISSED,

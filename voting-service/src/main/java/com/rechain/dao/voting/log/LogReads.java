@@ -19,15 +19,18 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the log: its head from the primary, and tiles from the replica if that has them. */
 @ApplicationScoped
 public class LogReads {
     private final PrimaryFirstReads newest;
     private final ReplicaReads replica;
+    private volatile @Nullable Instant began;
 
     LogReads(PrimaryFirstReads newest, ReplicaReads replica) {
         this.newest = newest;
@@ -40,6 +43,16 @@ public class LogReads {
 
     public List<LogKeyRows.PublishedKey> keys() {
         return newest.read(LogKeyRows::all);
+    }
+
+    /** Whether the platform had a log at that time. */
+    public boolean existedAt(Instant time) {
+        Instant known = began;
+        if (known == null) {
+            known = keys().stream().map(LogKeyRows.PublishedKey::since).findFirst().orElse(null);
+            began = known;
+        }
+        return known != null && !time.isBefore(known);
     }
 
     /** The tree of the first {@code size} entries, which a checkpoint must cover. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.rechain.dao.platform.internal.InternalConfig;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedNote;
 import com.rechain.dao.tally.note.SignedReceipt;
@@ -24,12 +25,19 @@ public class LogSigner {
     private final Ed25519PrivateKeyParameters receipts;
     private final Ed25519PrivateKeyParameters checkpoints;
     private final NoteKey receiptKey;
+    private final String fingerprint;
 
     LogSigner(PublicLogConfig config, InternalConfig internal) {
         String secret = config.secret().or(internal::secret).orElse("");
         receipts = derive("dao-receipts", secret);
         checkpoints = derive("dao-checkpoints", secret);
         receiptKey = NoteKey.of(SignedReceipt.KEY_NAME, receipts.generatePublicKey().getEncoded());
+        fingerprint = Fingerprint.of(checkpoints.generatePublicKey().getEncoded()).toString();
+    }
+
+    /** The fingerprint of the key of checkpoints. */
+    public String fingerprint() {
+        return fingerprint;
     }
 
     public NoteKey receiptKey() {

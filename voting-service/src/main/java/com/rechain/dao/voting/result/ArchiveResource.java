@@ -11,17 +11,20 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.electorate.BoxAccess;
 import com.rechain.dao.voting.electorate.BoxResponses;
 import com.rechain.dao.voting.electorate.ElectorateRows;
 import com.rechain.dao.voting.result.archive.VoteArchives;
+import com.rechain.dao.voting.result.auditor.AuditorLinks;
 import com.rechain.dao.voting.secret.SecretElection;
 import com.rechain.dao.voting.secret.SecretElectionRows;
 import com.rechain.dao.voting.voter.VoteTitles;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
@@ -54,6 +57,8 @@ public class ArchiveResource {
     private final VoteArchives archives;
     private final MissingResultProblems missing;
     private final VoteTitles titles;
+    private final Boxes all;
+    private final AuditorLinks auditors;
     private final CurrentCaller caller;
 
     ArchiveResource(
@@ -62,7 +67,11 @@ public class ArchiveResource {
             VoteArchives archives,
             MissingResultProblems missing,
             VoteTitles titles,
+            Boxes all,
+            AuditorLinks auditors,
             CurrentCaller caller) {
+        this.all = all;
+        this.auditors = auditors;
         this.boxes = boxes;
         this.reads = reads;
         this.archives = archives;
@@ -104,8 +113,16 @@ public class ArchiveResource {
                             description =
                                     "The size of an earlier checkpoint. The archive then proves that the log continues it.")
                     @Min(0)
-                    @Nullable Long since) {
-        Optional<Box> box = boxes.find(proposalId, caller.userId());
+                    @Nullable Long since,
+            @HeaderParam("Auditor-Link")
+                    @Parameter(
+                            description =
+                                    "What follows the # in an auditor's link. It takes the place of a sign-in.")
+                    @Nullable String link) {
+        Optional<Box> box =
+                link == null
+                        ? boxes.find(proposalId, caller.userId())
+                        : all.find(proposalId).filter(_ -> auditors.admits(proposalId, link));
         if (box.isEmpty()) {
             return BoxResponses.noProposal();
         }

@@ -49,7 +49,9 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
             table.row(
                     option,
                     score.path("label").asText(),
-                    ofScores.amount(new BigDecimal(score.path("score").asText())),
+                    document.has("sealed")
+                            ? null
+                            : ofScores.amount(new BigDecimal(score.path("score").asText())),
                     exact(score.path("exact").asText(), ofScores),
                     winners.contains(option) ? "yes" : "no",
                     result.outcome(),

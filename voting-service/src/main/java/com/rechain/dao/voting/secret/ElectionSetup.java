@@ -2,8 +2,10 @@ package com.rechain.dao.voting.secret;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.rechain.dao.platform.space.Membership;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.SqlFunction;
+import com.rechain.dao.platform.userservice.UserServiceClient;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.secret.Election;
@@ -29,7 +31,10 @@ public class ElectionSetup {
     private final Primary primary;
     private final KeySeal seal;
 
-    ElectionSetup(Primary primary, KeySeal seal) {
+    private final UserServiceClient users;
+
+    ElectionSetup(Primary primary, KeySeal seal, UserServiceClient users) {
+        this.users = users;
         this.primary = primary;
         this.seal = seal;
     }
@@ -62,10 +67,7 @@ public class ElectionSetup {
          * opens the box.
          */
         public SqlFunction<Connection, SecretElection> complete(String electorateRoot) {
-            Optional<TrusteeGroup> group =
-                    primary.call(connection ->
-                            TrusteeRows.newest(
-                                    connection, box.spaceId(), TrusteeGroup.State.READY));
+            Optional<TrusteeGroup> group = trustees(box);
             String trustees =
                     Trustees.write(
                             keys.serverKey(), group.map(TrusteeGroup::parameters).orElse(null));
@@ -99,6 +101,24 @@ public class ElectionSetup {
                 return row;
             };
         }
+    }
+
+    /** Whether enough of the space's trustees are still members, if it has any. */
+    public boolean canBeOpened(Box box) {
+        return trustees(box)
+                .map(group ->
+                        group.userIds().stream()
+                                        .filter(id ->
+                                                !(users.membership(box.spaceId(), id)
+                                                        instanceof Membership.NotMember))
+                                        .count()
+                                >= group.threshold())
+                .orElse(true);
+    }
+
+    private Optional<TrusteeGroup> trustees(Box box) {
+        return primary.call(connection ->
+                TrusteeRows.newest(connection, box.spaceId(), TrusteeGroup.State.READY));
     }
 
     public Prepared prepare(Box box) {

@@ -113,7 +113,7 @@ public final class SecretElectionRows {
     /**
      * Deletes the keys.
      *
-     * @param totals null for a canceled vote
+     * @param totals null for a vote that is never decrypted
      */
     public static int end(Connection connection, UUID proposalId, @Nullable List<BigInteger> totals)
             throws SQLException {

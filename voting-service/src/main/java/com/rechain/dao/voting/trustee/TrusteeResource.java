@@ -11,6 +11,7 @@ import com.rechain.dao.platform.space.Membership;
 import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.platform.userservice.UserServiceClient;
 import com.rechain.dao.voting.space.SpaceMembers;
+import com.rechain.dao.voting.space.SpaceRoles;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -20,6 +21,7 @@ import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -27,7 +29,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -63,6 +64,8 @@ public class TrusteeResource {
     private final SpaceMembers members;
     private final UserServiceClient users;
     private final PrimaryFirstReads reads;
+    private final SpaceRoles roles;
+    private final TrusteeReminders reminders;
     private final CurrentCaller caller;
 
     TrusteeResource(
@@ -70,7 +73,11 @@ public class TrusteeResource {
             SpaceMembers members,
             UserServiceClient users,
             PrimaryFirstReads reads,
+            SpaceRoles roles,
+            TrusteeReminders reminders,
             CurrentCaller caller) {
+        this.roles = roles;
+        this.reminders = reminders;
         this.trustees = trustees;
         this.members = members;
         this.users = users;
@@ -82,7 +89,9 @@ public class TrusteeResource {
     public record TrusteesRequest(
             @NotNull @Size(min = 2, max = 9) @Schema(description = "Members of the space")
                     List<@NotNull UUID> userIds,
-            @NotNull @Min(2) @Schema(description = "How many of them must open a result")
+            @NotNull
+                    @Min(2)
+                    @Schema(description = "How many of them must open a result; more than half")
                     Integer threshold) {}
 
     /** A trustee's message in the ceremony. */
@@ -113,7 +122,7 @@ public class TrusteeResource {
     @APIResponse(
             responseCode = "400",
             description =
-                    "malformed-request: the people are not different members, or fewer than the threshold")
+                    "malformed-request: the people are not different members, or the threshold is not more than half of them and at most all")
     @APIResponse(responseCode = "403", description = "forbidden: you are no owner or admin")
     public Response name(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid TrusteesRequest request) {
@@ -167,22 +176,39 @@ public class TrusteeResource {
                                 spaceId, groupId, userId, request.round(), request.message()));
     }
 
+    @POST
+    @Path("/{groupId}/reminders")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "remindOfCeremony",
+            summary = "Asks a trustee again to take part in the ceremony")
+    @APIResponse(responseCode = "400", description = "malformed-request")
+    @APIResponse(
+            responseCode = "403",
+            description = "forbidden: you are no owner, admin or trustee")
+    @APIResponse(
+            responseCode = "409",
+            description =
+                    "state-conflict: the ceremony does not wait for this person, or they were reminded in the last ten minutes")
+    public Response remind(
+            @PathParam("spaceId") UUID spaceId,
+            @PathParam("groupId") UUID groupId,
+            @NotNull @Valid TrusteeReminders.ReminderRequest request) {
+        return as(
+                SpaceRole.MEMBER,
+                spaceId,
+                by -> reminders.ofCeremony(spaceId, groupId, by, request.userId()));
+    }
+
     private Response as(SpaceRole least, UUID spaceId, Function<UUID, Optional<Problem>> change) {
         UUID userId = caller.require().userId();
         Optional<Problem> refusal =
-                switch (users.membership(spaceId, userId)) {
-                    case Membership.Member(SpaceRole role) ->
-                            role.isAtLeast(least)
-                                    ? change.apply(userId)
-                                    : Optional.of(
-                                            PlatformProblem.FORBIDDEN.with(
-                                                    "Only owners and admins name and dismiss trustees."));
-                    case Membership.NotMember _ ->
-                            Optional.of(
-                                    PlatformProblem.NOT_FOUND.with(
-                                            "There is no such space, or you are no member of it."));
-                    case Membership.Unknown _ -> Optional.of(unknown());
-                };
+                roles.refuses(
+                                spaceId,
+                                userId,
+                                least,
+                                "Only owners and admins name and dismiss trustees.")
+                        .or(() -> change.apply(userId));
         return refusal.map(ProblemResponses::of)
                 .orElseGet(() ->
                         Response.ok(
@@ -208,10 +234,16 @@ public class TrusteeResource {
         if (request.threshold() > ids.size()) {
             return malformed("threshold", "of-trustees", "No more can be needed than are named.");
         }
+        if (request.threshold() * 2 <= ids.size()) {
+            return malformed(
+                    "threshold",
+                    "above-half",
+                    "More than half must be needed. Otherwise two halves could each open other totals.");
+        }
         List<Membership> all =
                 ids.stream().distinct().map(id -> users.membership(spaceId, id)).toList();
         if (all.contains(new Membership.Unknown())) {
-            return Optional.of(unknown());
+            return Optional.of(SpaceRoles.unknown());
         }
         return all.size() < ids.size() || all.contains(new Membership.NotMember())
                 ? malformed("userIds", "members", "Name different members of this space.")
@@ -220,11 +252,5 @@ public class TrusteeResource {
 
     private static Optional<Problem> malformed(String field, String rule, String message) {
         return Optional.of(PlatformProblem.malformed(new FieldError(field, rule, message)));
-    }
-
-    private static Problem unknown() {
-        return PlatformProblem.UNAVAILABLE
-                .with("Memberships cannot be checked at the moment. Try again.")
-                .retryAfter(Duration.ofSeconds(1));
     }
 }

@@ -30,6 +30,9 @@ public final class TrusteeRows {
     private static final String RETIRE =
             "UPDATE trustee_group SET state = 'RETIRED' WHERE space_id = ? AND state = ?";
 
+    private static final String REMIND =
+            "UPDATE trustee SET reminded_at = ? WHERE space_id = ? AND group_id = ? AND seat = ? AND (reminded_at IS NULL OR reminded_at < ?)";
+
     private TrusteeRows() {}
 
     public static Optional<TrusteeGroup> find(Connection connection, UUID spaceId, UUID id)
@@ -74,6 +77,14 @@ public final class TrusteeRows {
         Sql.of(SEND.formatted(round.name().toLowerCase(Locale.ROOT)))
                 .with(message, now, group.spaceId(), group.id(), seat)
                 .update(connection);
+    }
+
+    /** Returns false if the trustee was reminded since {@code since}. */
+    static boolean remind(
+            Connection connection, TrusteeGroup group, int seat, Instant now, Instant since)
+            throws SQLException {
+        return Sql.of(REMIND).with(now, group.spaceId(), group.id(), seat, since).update(connection)
+                == 1;
     }
 
     static int move(Connection connection, UUID spaceId, UUID id, TrusteeGroup.State to)

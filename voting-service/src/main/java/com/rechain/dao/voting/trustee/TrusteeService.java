@@ -152,7 +152,7 @@ class TrusteeService {
         }
     }
 
-    private static Problem noGroup() {
+    static Problem noGroup() {
         return PlatformProblem.NOT_FOUND.with("The space has no such group of trustees.");
     }
 }

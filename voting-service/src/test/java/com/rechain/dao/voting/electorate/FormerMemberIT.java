@@ -48,6 +48,9 @@ class FormerMemberIT {
                             "GET /api/v1/proposals/{id}/ballot/credential",
                             "GET /api/v1/proposals/{id}/secret",
                             "GET /api/v1/proposals/{id}/secret/share",
+                            "GET /api/v1/proposals/{id}/auditor-link",
+                            "POST /api/v1/proposals/{id}/auditor-link",
+                            "DELETE /api/v1/proposals/{id}/auditor-link",
                             "GET /api/v1/spaces/{spaceId}/trustees",
                             "DELETE /api/v1/spaces/{spaceId}/trustees/{groupId}",
                             "GET /api/v1/proposals/{id}/ballot",
@@ -70,6 +73,12 @@ class FormerMemberIT {
                     .hidesWith(
                             "{\"round\":\"CERTIFICATE\",\"message\":\"{}\"}",
                             "PUT /api/v1/spaces/{spaceId}/trustees/{groupId}/message")
+                    .hidesWith(
+                            "{\"userId\":\"" + UUID.randomUUID() + "\"}",
+                            "POST /api/v1/spaces/{spaceId}/trustees/{groupId}/reminders")
+                    .hidesWith(
+                            "{\"userId\":\"" + UUID.randomUUID() + "\"}",
+                            "POST /api/v1/proposals/{id}/secret/reminders")
                     .doesNotConcern(
                             "GET /log/checkpoint",
                             "GET /log/keys",

@@ -86,7 +86,7 @@ class MailButtons {
             return toProposal(id, "#vote", language, "button.vote");
         }
         if (news.kind() == NotificationKind.TRUSTEE) {
-            return toProposal(id, "#vote", language, "button.open-result");
+            return toProposal(id, "#open-result", language, "button.open-result");
         }
         if (news.commentId() != null) {
             return toProposal(id, "#comment-" + news.commentId(), language, "button.comment");

@@ -80,6 +80,9 @@ public final class ResultText {
             paragraphs.add(text("result.tied", Map.of("names", labels(result.tied(), MAX_NAMES))));
         }
         paragraphs.add(turnout());
+        if (result.sealed() != null) {
+            paragraphs.add(text("result.sealed", Map.of()));
+        }
         String represented = result.eligible().represented();
         if (represented != null && !represented.equals("0")) {
             paragraphs.add(text("result.represented", Map.of("count", number(represented))));
@@ -110,7 +113,7 @@ public final class ResultText {
     }
 
     private List<Score> ranked() {
-        if (result.cast().ballots().equals("0")) {
+        if (result.cast().ballots().equals("0") || result.sealed() != null) {
             return List.of();
         }
         if (isForOrAgainst()) {

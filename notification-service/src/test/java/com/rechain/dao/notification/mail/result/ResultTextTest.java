@@ -93,7 +93,20 @@ class ResultTextTest {
         assertThat(inShares("100", "200").paragraphs()).contains("Abgestimmt haben: 1 von 2.");
     }
 
+    @Test
+    void totalsThatWereNeverDecryptedAreNotShownAsZeros() {
+        ResultText text = inShares("100", "200", "FEW_BALLOTS");
+
+        assertThat(text.scores()).isEmpty();
+        assertThat(text.paragraphs())
+                .endsWith("Die geheimen Stimmzettel werden nie entschlüsselt.");
+    }
+
     private static ResultText inShares(String cast, String all) {
+        return inShares(cast, all, null);
+    }
+
+    private static ResultText inShares(String cast, String all, String sealed) {
         WeightScale shares = new WeightScale(2, "Anteile");
         VoteResult result =
                 new VoteResult(
@@ -103,7 +116,8 @@ class ResultTextTest {
                         new VoteResult.Cast("1", cast),
                         List.of(new VoteResult.Score(1, "Ja", cast)),
                         List.of(1),
-                        List.of());
+                        List.of(),
+                        sealed);
         return new ResultText(
                 new ResultResponse("APPROVAL", result, shares, shares),
                 new Phrases(),

@@ -17,6 +17,8 @@ import com.rechain.dao.proposal.proposal.content.VotingSystems;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SecretLimits;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
@@ -116,6 +118,12 @@ public class ProposalPermissions {
         };
     }
 
+    private static boolean isOneVoteEach(ProposalRow row, PublishingFacts facts) {
+        return VotingSystems.rulesOf(row.wording(), facts.settings().settings().defaultRules())
+                        instanceof Parsed.Accepted<Rules>(Rules rules)
+                && rules.oneMemberOneVote();
+    }
+
     /**
      * The problem if the space is closed, the weights do not fit, or an action could never be
      * carried out.
@@ -125,7 +133,9 @@ public class ProposalPermissions {
             return Optional.of(ProposalProblem.spaceClosed(facts.closedReason()));
         }
         String total = facts.leastTotalWeight();
-        if (total != null && new BigInteger(total).compareTo(SecretLimits.WEIGHT) > 0) {
+        if (total != null
+                && !isOneVoteEach(row, facts)
+                && new BigInteger(total).compareTo(SecretLimits.WEIGHT) > 0) {
             return Optional.of(
                     ProposalProblem.TOO_HEAVY_FOR_SECRET.with(
                             "All weights together may be at most %s in a secret vote. Give weights fewer digits, or hold an open vote."

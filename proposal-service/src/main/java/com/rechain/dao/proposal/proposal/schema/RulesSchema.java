@@ -79,6 +79,15 @@ public record RulesSchema(
                                 "Makes ballots secret, by this protocol. For basic, optimistic, single-choice, approval, budget and score.")
                 String secret,
         @Schema(
+                        description =
+                                "Whether each voter has one vote, whatever weight the space gives them. Amounts in the rules then count votes.")
+                boolean oneMemberOneVote,
+        @Schema(
+                        pattern = RulesSchema.NUMBER,
+                        description =
+                                "The number of secret ballots below which nothing is decrypted, from 1 to 100,000; 1 if it is missing.")
+                String leastBallots,
+        @Schema(
                         enumeration = {"1", "2"},
                         description =
                                 "Which edition of the rules for ties applies. Complete rules without it use the first edition.")

@@ -46,7 +46,17 @@ public class CredentialResource {
     /** The election, and the caller's secret in it. */
     public record BallotCredential(
             @Schema(description = "The election of Belenios 3.3.0, byte for byte") String election,
-            @Schema(description = "Signs my ballot") String credential) {}
+            @Schema(description = "Signs my ballot") String credential,
+            @Schema(description = "All who hold the key, as Belenios lists them, byte for byte")
+                    String trustees,
+            @Schema(
+                            description =
+                                    "The record SECRET_SETUP, byte for byte. Encrypt only if it names this election and is in the log")
+                    String setup,
+            @Schema(
+                            description =
+                                    "The record PUBLISHED, byte for byte. Encrypt only if it has the text and the options that the voter sees, and is in the log")
+                    String published) {}
 
     @GET
     @Operation(
@@ -79,12 +89,16 @@ public class CredentialResource {
                     PlatformProblem.STATE_CONFLICT.with(
                             "There are credentials only while a secret vote is open."));
         }
+        Credentials.Setup setup = credentials.setup(box.proposalId());
         return credentials
                 .frozenId(box, userId)
                 .map(id ->
                         new BallotCredential(
                                 credentials.election(box.proposalId()).orElseThrow().text(),
-                                keys.get().credential(id).text()))
+                                keys.get().credential(id).text(),
+                                setup.trustees(),
+                                setup.record(),
+                                setup.published()))
                 .map(found ->
                         Response.ok(found)
                                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)

@@ -3,9 +3,11 @@ package com.rechain.dao.voting.ballot.secret;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.electorate.VoterLookup;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.secret.CredentialRows;
 import com.rechain.dao.voting.secret.ElectionKeys;
 import com.rechain.dao.voting.secret.KeySeal;
@@ -21,6 +23,8 @@ import java.util.function.Function;
 class Credentials {
     /** An election never changes, and its table of multiples takes time to make. */
     private final Cache<UUID, Election> elections = Caffeine.newBuilder().maximumSize(200).build();
+
+    private final Cache<UUID, Setup> setups = Caffeine.newBuilder().maximumSize(200).build();
 
     private final PrimaryFirstReads reads;
     private final VoterLookup voters;
@@ -42,6 +46,38 @@ class Credentials {
                 reads.read(connection -> SecretElectionRows.find(connection, proposalId))
                         .map(stored -> Election.parse(stored.election()));
         read.ifPresent(election -> elections.put(proposalId, election));
+        return read;
+    }
+
+    /**
+     * The texts by which a voter's device checks the key of an election.
+     *
+     * @param record the vote's record SECRET_SETUP
+     * @param published its record PUBLISHED
+     */
+    record Setup(String trustees, String record, String published) {}
+
+    /** The vote must have opened. */
+    Setup setup(UUID proposalId) {
+        Setup known = setups.getIfPresent(proposalId);
+        if (known != null) {
+            return known;
+        }
+        Setup read =
+                reads.read(connection ->
+                        new Setup(
+                                SecretElectionRows.find(connection, proposalId)
+                                        .orElseThrow()
+                                        .trustees(),
+                                LogRecordRows.document(
+                                                connection,
+                                                proposalId,
+                                                VoteRecord.Kind.SECRET_SETUP)
+                                        .orElseThrow(),
+                                LogRecordRows.document(
+                                                connection, proposalId, VoteRecord.Kind.PUBLISHED)
+                                        .orElseThrow()));
+        setups.put(proposalId, read);
         return read;
     }
 

@@ -108,6 +108,7 @@ public class ElectorateFreezer {
         VoteScale scale =
                 source.scale(
                         lease,
+                        box,
                         primary.call(c -> FrozenEntryRows.fixedDecimals(c, lease.proposalId()))
                                 .orElse(null));
         List<FrozenInvitee> invitees = source.invitees(lease, box, scale);
@@ -125,14 +126,15 @@ public class ElectorateFreezer {
                         invitees,
                         (connection, _, chunk) ->
                                 FrozenInviteeRows.insert(connection, lease.proposalId(), chunk));
-        if (box.rules().isSecret() && !SecretLimits.allow(totals.voters(), totals.totalWeight())) {
+        Optional<BoxCancellation.Failure> failure =
+                box.rules().isSecret() ? whyNotSecret(box, totals) : Optional.empty();
+        if (failure.isPresent()) {
             LOG.warnf(
-                    "The electorate of proposal %s is too large for a secret vote; the vote is canceled",
-                    box.proposalId());
+                    "The secret vote on proposal %s is canceled before it opens: %s",
+                    box.proposalId(), failure.get());
             writes(lease)
                     .transact(connection ->
-                            BoxCancellation.fail(
-                                    connection, outbox, box, BoxCancellation.Failure.TOO_LARGE));
+                            BoxCancellation.fail(connection, outbox, box, failure.get()));
             return;
         }
         finish(
@@ -140,8 +142,17 @@ public class ElectorateFreezer {
                 scale.scale(),
                 flows,
                 totals,
-                !invitees.isEmpty(),
+                invitees.size(),
                 box.rules().isSecret() ? election(lease, box, totals) : _ -> 0);
+    }
+
+    private Optional<BoxCancellation.Failure> whyNotSecret(Box box, ElectorateTotals totals) {
+        if (!SecretLimits.allow(totals.voters(), totals.totalWeight())) {
+            return Optional.of(BoxCancellation.Failure.TOO_LARGE);
+        }
+        return elections.canBeOpened(box)
+                ? Optional.empty()
+                : Optional.of(BoxCancellation.Failure.TRUSTEES_LEFT);
     }
 
     /** Stores the credentials, and returns what stores the election. */
@@ -212,7 +223,7 @@ public class ElectorateFreezer {
             WeightScale scale,
             FrozenFlows flows,
             ElectorateTotals totals,
-            boolean hasInvitees,
+            int invitees,
             SqlFunction<Connection, ?> election) {
         Instant now = clock.instant();
         writes(lease)
@@ -221,7 +232,7 @@ public class ElectorateFreezer {
                     if (!flows.all().isEmpty()) {
                         FrozenFlowRows.markDelegated(connection, lease.proposalId());
                     }
-                    if (hasInvitees) {
+                    if (invitees > 0) {
                         FrozenInviteeRows.mark(connection, lease.proposalId());
                     }
                     if (!BoxRows.move(
@@ -230,7 +241,7 @@ public class ElectorateFreezer {
                     }
                     ElectorateReady ready = ready(lease, totals, scale, now);
                     outbox.append(ElectorateReady.TYPE, lease.proposalId(), ready);
-                    LogRecordRows.append(connection, ready.logRecord());
+                    LogRecordRows.append(connection, ready.logRecord(invitees));
                     election.apply(connection);
                     return now;
                 });

@@ -19,10 +19,15 @@ record ElectorateReady(
         Instant readyAt) {
     static final String TYPE = "electorate.ready.v1";
 
-    /** The record for the public log. */
-    VoteRecord logRecord() {
+    /**
+     * The record for the public log.
+     *
+     * @param invitees how many of the last leaves stand for invitees
+     */
+    VoteRecord logRecord(int invitees) {
         return new VoteRecord(VoteRecord.Kind.ELECTORATE, proposalId)
                 .with("merkleRoot", merkleRoot)
+                .with("invitees", invitees)
                 .with("weightDecimals", weightDecimals)
                 .with("weightUnit", weightUnit);
     }

@@ -115,9 +115,12 @@ class FlowResolver {
     }
 
     /** The scale of a vote: that of its space at the start, unless {@code fixed} has decimals. */
-    VoteScale scale(Lease lease, @Nullable Integer fixed) {
-        return VoteScale.of(
-                fixed, users.electorate(lease.spaceId(), lease.takenAt().toString(), null, 1));
+    VoteScale scale(Lease lease, Box box, @Nullable Integer fixed) {
+        return box.rules().oneMemberOneVote()
+                ? VoteScale.ofOneVoteEach(fixed)
+                : VoteScale.of(
+                        fixed,
+                        users.electorate(lease.spaceId(), lease.takenAt().toString(), null, 1));
     }
 
     /** A page of voters with their own weights. */

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The decimals and the unit of one vote, and the weights of user-service in these decimals. They
  * differ only if the space changed its decimals just while the vote was published or frozen.
+ *
+ * @param isOneVoteEach whether every weight becomes one whole vote
  */
-record VoteScale(WeightScale scale) {
+record VoteScale(WeightScale scale, boolean isOneVoteEach) {
     private static final BigInteger MAX_WEIGHT =
             BigInteger.TEN.pow(WeightScale.MAX_DIGITS).subtract(BigInteger.ONE);
 
@@ -25,11 +27,17 @@ record VoteScale(WeightScale scale) {
      */
     static VoteScale of(@Nullable Integer fixed, ElectorateApi.ElectoratePage page) {
         int decimals = fixed == null ? Objects.requireNonNullElse(page.weightDecimals(), 0) : fixed;
-        return new VoteScale(new WeightScale(decimals, page.weightUnit()));
+        return new VoteScale(new WeightScale(decimals, page.weightUnit()), false);
+    }
+
+    /** Votes have decimals only if the amounts in the proposal have. */
+    static VoteScale ofOneVoteEach(@Nullable Integer fixed) {
+        return new VoteScale(new WeightScale(Objects.requireNonNullElse(fixed, 0), null), true);
     }
 
     ElectorateApi.ElectoratePage convert(ElectorateApi.ElectoratePage page) {
-        if (Objects.requireNonNullElse(page.weightDecimals(), 0) == scale.decimals()) {
+        if (!isOneVoteEach
+                && Objects.requireNonNullElse(page.weightDecimals(), 0) == scale.decimals()) {
             return page;
         }
         List<ElectorateApi.Entry> entries =
@@ -52,6 +60,9 @@ record VoteScale(WeightScale scale) {
 
     /** The nearest weight that the vote can hold and that leaves the person a vote. */
     private String weight(String weight, @Nullable Integer decimals) {
+        if (isOneVoteEach) {
+            return BigInteger.TEN.pow(scale.decimals()).toString();
+        }
         return new BigDecimal(new BigInteger(weight), decimals == null ? 0 : decimals)
                 .setScale(scale.decimals(), RoundingMode.HALF_UP)
                 .unscaledValue()

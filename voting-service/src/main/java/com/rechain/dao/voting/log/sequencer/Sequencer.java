@@ -6,6 +6,7 @@ import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.log.Tile;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.voting.log.LogSigner;
+import com.rechain.dao.voting.log.store.LogEntryRows;
 import com.rechain.dao.voting.log.store.LogHead;
 import com.rechain.dao.voting.log.store.LogHeadRows;
 import com.rechain.dao.voting.log.store.LogNodeRows;
@@ -36,6 +37,7 @@ public final class Sequencer {
     private final LogSigner signer;
     private final int shards;
     private volatile @Nullable Instant oldestQueued;
+    private boolean hasFormat;
 
     /**
      * @param shards a multiple of the number of the schema's shards
@@ -94,7 +96,17 @@ public final class Sequencer {
     boolean log(Connection connection, LogHead head, List<Queued> batch) throws SQLException {
         MerkleTree tree = head.tree();
         String origin = origins.of(connection, head);
-        List<LogEntry> entries = batch.stream().flatMap(row -> row.entries().stream()).toList();
+        List<LogEntry> entries =
+                batch.stream()
+                        .flatMap(row -> row.entries().stream())
+                        .collect(Collectors.toCollection(ArrayList::new));
+        if (!hasFormat && !entries.isEmpty()) {
+            hasFormat = LogEntryRows.position(connection, LogEntry.FORMAT_2).isPresent();
+            if (!hasFormat) {
+                // After the batch, which an earlier version may have queued.
+                entries.add(LogEntry.FORMAT_2);
+            }
+        }
         Optional<List<LogEntry>> unsigned = EntryPlacement.place(connection, tree.size(), entries);
         if (unsigned.isEmpty()) {
             return false;

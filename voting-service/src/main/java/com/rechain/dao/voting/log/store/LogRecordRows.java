@@ -20,6 +20,9 @@ public final class LogRecordRows {
     private static final String OF_KIND =
             "SELECT record_hash FROM log_record WHERE proposal_id = ? AND kind = ?";
 
+    private static final String DOCUMENT =
+            "SELECT document FROM log_record WHERE proposal_id = ? AND kind = ?";
+
     private LogRecordRows() {}
 
     /** Stores a record and queues it for the log, in the transaction of the step that it tells. */
@@ -44,5 +47,11 @@ public final class LogRecordRows {
                 .first(
                         connection,
                         row -> new LogEntry(proposalId, HexFormat.of().formatHex(row.getBytes(1))));
+    }
+
+    /** A vote's one record of a kind, byte for byte. */
+    public static Optional<String> document(
+            Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
+        return Sql.of(DOCUMENT).with(proposalId, kind).first(connection, row -> row.getString(1));
     }
 }

@@ -1,9 +1,11 @@
 package com.rechain.dao.voting.result.archive;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.json.CanonicalJson;
+import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.EligibleVoter;
 import com.rechain.dao.voting.secret.CredentialRows;
 import java.math.BigInteger;
@@ -54,10 +56,28 @@ final class ArchiveRows {
             WHERE ballot.proposal_id = ? AND ballot.voter_id > ? ORDER BY ballot.voter_id LIMIT ?\
             """;
 
+    private static final String LABELS =
+            """
+            SELECT voter_id, revision, nonce, ballot_hash FROM ballot_revision
+            WHERE proposal_id = ? AND voter_id >= ? AND (voter_id > ? OR revision > ?) ORDER BY voter_id, revision LIMIT ?\
+            """;
+
+    private static final String REPLACED =
+            """
+            SELECT revision.voter_id, revision.revision, revision.receipt FROM ballot_revision revision
+            JOIN ballot ON ballot.proposal_id = revision.proposal_id AND ballot.voter_id = revision.voter_id AND ballot.revision > revision.revision
+            WHERE revision.proposal_id = ? AND revision.voter_id >= ? AND (revision.voter_id > ? OR revision.revision > ?)
+            ORDER BY revision.voter_id, revision.revision LIMIT ?\
+            """;
+
     private ArchiveRows() {}
 
     /** A line of a file, and the key after which the next page begins. */
     record Line<K>(K key, String text) {}
+
+    record Revision(UUID voterId, int number) {
+        static final Revision BEFORE_ALL = new Revision(Ids.BEFORE_ALL, 0);
+    }
 
     /** The hashes of a vote's entries by their positions, below {@code size}. */
     static List<Line<Long>> entries(Connection connection, UUID proposalId, long after, long size)
@@ -161,6 +181,41 @@ final class ArchiveRows {
                                             + row.getString(5)
                                             + "}");
                         });
+    }
+
+    /** The label of every ballot that was ever cast, also of those that were logged without one. */
+    static List<Line<Revision>> labels(Connection connection, UUID proposalId, Revision after)
+            throws SQLException {
+        return Sql.of(LABELS)
+                .with(proposalId, after.voterId(), after.voterId(), after.number(), PAGE)
+                .list(
+                        connection,
+                        row -> {
+                            Revision key = new Revision(Columns.id(row, 1), row.getInt(2));
+                            HexFormat hex = HexFormat.of();
+                            return new Line<>(
+                                    key,
+                                    new BallotLabel(
+                                                    proposalId,
+                                                    key.voterId(),
+                                                    key.number(),
+                                                    hex.formatHex(row.getBytes(3)),
+                                                    hex.formatHex(row.getBytes(4)))
+                                            .canonical());
+                        });
+    }
+
+    /** The receipts of replaced ballots. Only those of a secret vote show no choice. */
+    static List<Line<Revision>> replaced(Connection connection, UUID proposalId, Revision after)
+            throws SQLException {
+        return Sql.of(REPLACED)
+                .with(proposalId, after.voterId(), after.voterId(), after.number(), PAGE)
+                .list(
+                        connection,
+                        row ->
+                                new Line<>(
+                                        new Revision(Columns.id(row, 1), row.getInt(2)),
+                                        row.getString(3)));
     }
 
     static List<Line<UUID>> credentials(Connection connection, UUID proposalId, UUID after)

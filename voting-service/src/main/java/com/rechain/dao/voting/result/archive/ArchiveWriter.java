@@ -2,13 +2,17 @@ package com.rechain.dao.voting.result.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.sql.SqlFunction;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.MerkleProofs;
 import com.rechain.dao.tally.log.MultiProof;
 import com.rechain.dao.tally.log.Subtrees;
 import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.result.archive.ArchiveRows.Line;
 import com.rechain.dao.voting.secret.PublicDataFile;
@@ -23,8 +27,10 @@ import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +73,8 @@ final class ArchiveWriter {
                 ArchiveFile.KEYS,
                 log.keys().stream().map(key -> key.key() + "\n").collect(Collectors.joining()));
         file(ArchiveFile.CHECKPOINT, content.checkpoint().note().toString());
-        writeLog();
+        List<String> records = writeLog();
+        writePage(records);
         begin(ArchiveFile.ELECTORATE);
         each(Ids.BEFORE_ALL, ArchiveRows::members, line -> println(line.text()));
         each(Ids.BEFORE_ALL, ArchiveRows::invitees, line -> println(line.text()));
@@ -82,6 +89,8 @@ final class ArchiveWriter {
     }
 
     private void writeElection() throws IOException {
+        begin(ArchiveFile.REPLACED);
+        each(ArchiveRows.Revision.BEFORE_ALL, ArchiveRows::replaced, line -> println(line.text()));
         begin(ArchiveFile.CREDENTIALS);
         each(Ids.BEFORE_ALL, ArchiveRows::credentials, line -> println(line.text()));
         begin(ArchiveFile.PUBLIC_DATA);
@@ -97,7 +106,32 @@ final class ArchiveWriter {
         return reads.read(content.fresh(), query).value();
     }
 
-    private void writeLog() throws IOException {
+    /** A vote whose totals are still encrypted has no result to show. */
+    private void writePage(List<String> records) throws IOException {
+        JsonNode vote = StrictJson.parse(content.vote()).orElseThrow();
+        JsonNode result = StrictJson.parse(content.result()).orElseThrow();
+        if (result.has("outcome")) {
+            int decimals =
+                    records.stream()
+                            .mapToInt(record ->
+                                    StrictJson.parse(record)
+                                            .orElseThrow()
+                                            .path("weightDecimals")
+                                            .asInt())
+                            .max()
+                            .orElse(0);
+            file(
+                    ArchiveFile.PAGE,
+                    ArchivePage.of(
+                            vote.path("title").asText(),
+                            vote.path("body").asText(),
+                            result,
+                            decimals));
+        }
+    }
+
+    /** Returns the records other than labels. */
+    private List<String> writeLog() throws IOException {
         long size = content.checkpoint().size();
         Subtrees tree = log.tree(size);
         file(ArchiveFile.CONSISTENCY, "old " + content.since() + "\n");
@@ -107,6 +141,7 @@ final class ArchiveWriter {
         each("", ArchiveRows::records, line -> records.put(line.key(), line.text()));
         List<String> logged = new ArrayList<>();
         LongStream.Builder positions = LongStream.builder();
+        LongStream.Builder hashes = LongStream.builder();
         begin(ArchiveFile.ENTRIES);
         each(
                 -1L,
@@ -114,12 +149,28 @@ final class ArchiveWriter {
                 entry -> {
                     println(entry.key() + " " + entry.text());
                     positions.add(entry.key());
+                    hashes.add(startOf(entry.text()));
                     Optional.ofNullable(records.get(entry.text())).ifPresent(logged::add);
                 });
         begin(ArchiveFile.INCLUSION);
         MultiProof.write(tree, size, positions.build().toArray(), this::println);
         begin(ArchiveFile.RECORDS);
         logged.forEach(this::println);
+        long[] inLog = hashes.build().sorted().toArray();
+        each(
+                ArchiveRows.Revision.BEFORE_ALL,
+                ArchiveRows::labels,
+                label -> {
+                    if (Arrays.binarySearch(inLog, startOf(Sha256.hex(label.text()))) >= 0) {
+                        println(label.text());
+                    }
+                });
+        return logged;
+    }
+
+    /** The first 64 bits of a hash, so that those of a million ballots take little memory. */
+    private static long startOf(String hash) {
+        return HexFormat.fromHexDigitsToLong(hash, 0, 16);
     }
 
     private interface Pages<K> {

@@ -1,10 +1,12 @@
 package com.rechain.dao.voting.result.archive;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.VoteRecord;
@@ -120,7 +122,15 @@ public class VoteArchives {
 
     /** The wording is the one that people read, so that a change to it is found. */
     private String vote(Subject result) {
-        ObjectNode vote = JsonNodeFactory.instance.objectNode().put("format", ArchiveFile.FORMAT);
+        JsonNode document = StrictJson.parse(result.document()).orElseThrow();
+        boolean isSealed =
+                document.has("sealed")
+                        || (result.box().rules().isSecret()
+                                && document.at("/cast/ballots").asText().equals("0"));
+        ObjectNode vote =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("format", isSealed ? ArchiveFile.SEALED_FORMAT : ArchiveFile.FORMAT);
         return vote.put("outcome", result.outcome())
                 .setAll(proposals.wording(result.proposalId()))
                 .toString();

@@ -109,16 +109,26 @@ public class SecretCloser {
         SecretElection stored =
                 primary.call(connection -> SecretElectionRows.find(connection, box.proposalId()))
                         .orElseThrow();
+        // A restore deletes the keys of a vote that may have been decrypted since the backup.
+        if (primary.call(connection -> SecretElectionRows.sealedKeys(connection, box.proposalId()))
+                .isEmpty()) {
+            cancel(box, BoxCancellation.Failure.RESTORED);
+            return;
+        }
         // With enough parts, only a fault of ours can keep the result back, and that is no reason
         // to cancel.
         if (!totals.decrypt(box, status, stored) && now.isAfter(stored.openBy(status.endsAt()))) {
-            primary.transact(connection -> {
-                invalidations.afterCommit(List.of(VoteChanges.tag(box.proposalId())));
-                return BoxCancellation.fail(
-                                connection, outbox, box, BoxCancellation.Failure.NOT_OPENED)
-                        ? SecretElectionRows.end(connection, box.proposalId(), null)
-                        : 0;
-            });
+            cancel(box, BoxCancellation.Failure.NOT_OPENED);
         }
+    }
+
+    /** A vote that has got its result meanwhile keeps it. */
+    private void cancel(Box box, BoxCancellation.Failure reason) {
+        primary.transact(connection -> {
+            invalidations.afterCommit(List.of(VoteChanges.tag(box.proposalId())));
+            return BoxCancellation.fail(connection, outbox, box, reason)
+                    ? SecretElectionRows.end(connection, box.proposalId(), null)
+                    : 0;
+        });
     }
 }

@@ -7,12 +7,14 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.electorate.BoxAccess;
 import com.rechain.dao.voting.electorate.BoxResponses;
 import com.rechain.dao.voting.trustee.TrusteeGroup;
+import com.rechain.dao.voting.trustee.TrusteeReminders;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -20,6 +22,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -39,7 +42,11 @@ public class SecretVoteResource {
     private final SecretVotes votes;
     private final CurrentCaller caller;
 
-    SecretVoteResource(BoxAccess boxes, SecretVotes votes, CurrentCaller caller) {
+    private final TrusteeReminders reminders;
+
+    SecretVoteResource(
+            BoxAccess boxes, SecretVotes votes, TrusteeReminders reminders, CurrentCaller caller) {
+        this.reminders = reminders;
         this.boxes = boxes;
         this.votes = votes;
         this.caller = caller;
@@ -119,6 +126,47 @@ public class SecretVoteResource {
                 proposalId,
                 (vote, trustee) ->
                         votes.open(vote, trustee, request.decryption())
+                                .map(ProblemResponses::of)
+                                .orElseGet(() -> Response.noContent().build()));
+    }
+
+    @POST
+    @Path("/reminders")
+    @Authenticated
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(operationId = "remindOfResult", summary = "Asks a trustee again to open the result")
+    @APIResponse(responseCode = "204", description = "The trustee is told")
+    @APIResponse(responseCode = "400", description = "malformed-request")
+    @APIResponse(
+            responseCode = "403",
+            description = "forbidden: you are no owner, admin or trustee")
+    @APIResponse(
+            responseCode = "404",
+            description =
+                    "not-found: no such proposal, you are no member of its space, or it is no secret vote that has opened")
+    @APIResponse(
+            responseCode = "409",
+            description =
+                    "state-conflict: the result does not wait for this person, or they were reminded in the last ten minutes")
+    @APIResponse(
+            responseCode = "503",
+            description = "unavailable: the membership cannot be checked now")
+    public Response remind(
+            @PathParam("id") UUID proposalId,
+            @NotNull @Valid TrusteeReminders.ReminderRequest request) {
+        UUID by = caller.require().userId();
+        UUID userId = request.userId();
+        return with(
+                proposalId,
+                vote ->
+                        vote.group()
+                                .map(group ->
+                                        reminders.ofResult(
+                                                group, by, userId, proposalId, vote.awaits(userId)))
+                                .orElse(
+                                        Optional.of(
+                                                PlatformProblem.STATE_CONFLICT.with(
+                                                        "This vote has no trustees.")))
                                 .map(ProblemResponses::of)
                                 .orElseGet(() -> Response.noContent().build()));
     }

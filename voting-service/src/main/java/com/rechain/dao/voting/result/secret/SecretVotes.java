@@ -46,6 +46,11 @@ class SecretVotes {
     /** A secret vote that has opened. */
     record Found(
             Box box, SecretElection stored, Optional<TrusteeGroup> group, SecretVoteView view) {
+        boolean awaits(UUID userId) {
+            return view.step() == SecretVoteView.Step.AWAITING_TRUSTEES
+                    && view.trustees().contains(new SecretVoteView.KeyHolder(userId, false));
+        }
+
         Optional<TrusteeGroup.Trustee> trustee(UUID userId) {
             return group.flatMap(found -> found.trustee(userId));
         }

@@ -2,14 +2,19 @@ package com.rechain.dao.voting.result.secret;
 
 import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.EncryptedTally;
 import com.rechain.dao.tally.secret.group.DiscreteLog;
 import com.rechain.dao.tally.secret.trustee.PartialDecryption;
 import com.rechain.dao.tally.secret.trustee.Trustees;
+import com.rechain.dao.tally.system.SealedDecision;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.electorate.ElectorateRows;
+import com.rechain.dao.voting.electorate.RepresentedRows;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.result.ResultPublisher;
 import com.rechain.dao.voting.secret.KeySeal;
@@ -22,6 +27,8 @@ import com.rechain.dao.voting.trustee.TrusteeRows;
 import com.rechain.dao.voting.trustee.TrusteesNeeded;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +38,8 @@ import java.util.UUID;
 
 /**
  * Adds up the ballots of a closed secret vote, and decrypts the totals once enough trustees have
- * done their part. The server does its own last.
+ * done their part. The server does its own last. With too few ballots, it decides without
+ * decrypting.
  */
 @ApplicationScoped
 class TotalsDecryption {
@@ -50,7 +58,17 @@ class TotalsDecryption {
     /** Returns false while trustees are missing. */
     boolean decrypt(Box box, BoxStatus status, SecretElection stored) {
         UUID proposalId = box.proposalId();
-        String added = stored.tally() == null ? addUp(box, stored) : stored.tally();
+        Optional<Decision> undecrypted = primary.call(connection -> sealed(connection, box));
+        String added =
+                stored.tally() == null ? addUp(box, stored, undecrypted.isEmpty()) : stored.tally();
+        if (undecrypted.isPresent()) {
+            return primary.transact(connection -> {
+                if (results.publish(connection, box, status, _ -> undecrypted.get())) {
+                    SecretElectionRows.end(connection, proposalId, null);
+                }
+                return true;
+            });
+        }
         SortedMap<Integer, String> parts =
                 primary.call(connection -> SecretElectionRows.decryptions(connection, proposalId));
         parts.put(SecretElection.SERVER, "");
@@ -76,12 +94,22 @@ class TotalsDecryption {
         return true;
     }
 
-    private String addUp(Box box, SecretElection stored) {
+    private static Optional<Decision> sealed(Connection connection, Box box) throws SQLException {
+        Eligible eligible =
+                ElectorateRows.find(connection, box.proposalId()).orElseThrow().eligible();
+        return SealedDecision.of(
+                box.rules(),
+                box.choices().size(),
+                TallyRows.running(connection, box).total(),
+                RepresentedRows.added(connection, box, eligible));
+    }
+
+    private String addUp(Box box, SecretElection stored, boolean needsTrustees) {
         UUID proposalId = box.proposalId();
         PublicDataFile.Added added = new PublicDataFile(box, stored, primary::call).addUp();
         UUID groupId = stored.groupId();
         Optional<TrusteeGroup> group =
-                groupId == null
+                groupId == null || !needsTrustees
                         ? Optional.empty()
                         : primary.call(
                                 connection -> TrusteeRows.find(connection, box.spaceId(), groupId));

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.writer.cast;
 
+import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.RecordedBallot;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -64,6 +65,11 @@ public record Receipt(
     /** The canonical receipt (RFC 8785), which is the body of the response. */
     public String canonical() {
         return ballot().receipt(ballotHash);
+    }
+
+    /** The record that stands before this ballot in the log. */
+    public BallotLabel label() {
+        return new BallotLabel(proposalId, voterId, revision, nonce, ballotHash);
     }
 
     /** The part of the receipt that is hashed. */

@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +90,10 @@ final class BatchWriteRows {
     private static List<LogEntry> logEntries(List<Recorded> ballots) {
         return ballots.stream()
                 .map(Recorded::receipt)
-                .map(receipt -> new LogEntry(receipt.proposalId(), receipt.ballotHash()))
+                .flatMap(receipt ->
+                        Stream.of(
+                                new LogEntry(receipt.proposalId(), receipt.label().hash()),
+                                new LogEntry(receipt.proposalId(), receipt.ballotHash())))
                 .toList();
     }
 

@@ -87,7 +87,7 @@ public class ArchiveFixture {
     }
 
     public static void assertVerified(Verdict verdict) {
-        assertThat(verdict.output()).contains("VERIFIED");
+        assertThat(verdict.output()).contains("\nVERIFIED: ");
         assertThat(verdict.status()).isZero();
     }
 

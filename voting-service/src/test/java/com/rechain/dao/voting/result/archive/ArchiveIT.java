@@ -5,11 +5,16 @@ import static com.rechain.dao.voting.result.archive.ArchiveFixture.assertVerifie
 import static com.rechain.dao.voting.result.archive.ArchiveFixture.verify;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.notNullValue;
+import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.InclusionProof;
 import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.tally.secret.group.Messages;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -23,6 +28,7 @@ import com.rechain.dao.voting.support.Votes;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,9 +143,11 @@ class ArchiveIT {
                         "--checkpoint",
                         earlier.toString(),
                         "--key",
-                        PublicLog.key("checkpoints").toString());
+                        voter.get("/ballot", proposal).path("keyFingerprint"));
 
         assertVerified(verdict);
+        assertThat(voter.get("/ballot", proposal).<String>path("keyFingerprint"))
+                .isEqualTo(PublicLog.key("checkpoints").fingerprint().toString());
         assertThat(verdict.output())
                 .contains(
                         "1 ballots of 5,001 voters",
@@ -153,11 +161,24 @@ class ArchiveIT {
                                     UTF_8))
                     .contains("Because")
                     .doesNotContain("At first", "\"choice\":2");
+            assertThat(
+                            new String(
+                                    zip.getInputStream(zip.getEntry("records.jsonl"))
+                                            .readAllBytes(),
+                                    UTF_8))
+                    .contains(first.hash())
+                    .doesNotContain(
+                            Messages.parse(Files.readString(replaced)).path("nonce").asText());
+            assertThat(
+                            new String(
+                                    zip.getInputStream(zip.getEntry("README.html")).readAllBytes(),
+                                    UTF_8))
+                    .contains("A title", "SUCCEEDED\"></i>");
         }
     }
 
     @Test
-    void aVoteFromBeforeTheLogIsCountedAgainButNotVerified() {
+    void aLoggedVoteWithoutItsRecordsDoesNotPassForOneFromBeforeTheLog() {
         FakeSpace space = users.aSpace();
         VoterClient voter = VoterClient.of(space.aMember(5));
         Proposal proposal = Proposal.running(space.id());
@@ -167,10 +188,65 @@ class ArchiveIT {
         ledger.tamper(
                 "DELETE FROM log_record WHERE proposal_id = ? AND kind <> 'RESULT'", proposal.id());
 
-        ArchiveFixture.Verdict verdict = verify(null, address(proposal));
+        ArchiveFixture.assertFails(verify(null, address(proposal)), "the archive does not explain");
+    }
 
-        assertThat(verdict.output()).contains("NOT LOGGED", "counted again: SUCCEEDED");
-        assertThat(verdict.status()).isEqualTo(3);
+    @Test
+    void withOneMemberOneVoteWeightsDoNotCount() {
+        FakeSpace space = users.aSpace();
+        space.scale(2, "shares");
+        VoterClient rich = VoterClient.of(space.aMember(2_375));
+        VoterClient proxy = VoterClient.of(space.aMember(550));
+        space.delegate(space.aMember(725), proxy.userId(), "SPACE", 10_000);
+        space.invitations().invite(900);
+        Proposal proposal =
+                Proposal.running(space.id())
+                        .ruledBy("{\"oneMemberOneVote\":true,\"inviteesEligible\":true}");
+        archives.open(proposal);
+        cast(rich, proposal, "2");
+        cast(proxy, proposal, "1");
+        archives.close(proposal, rich);
+
+        rich.get("/result", proposal)
+                .then()
+                .body("result.scores.score", contains("2", "1", "0"))
+                .body("result.eligible.weight", equalTo("4"));
+        assertVerified(verify(null, address(proposal)));
+    }
+
+    @Test
+    void anAuditorReadsOnePrivateVoteUntilAnAdminEndsTheLink() {
+        FakeSpace space = users.aSpace("PRIVATE");
+        VoterClient admin = VoterClient.of(space.aMember("ADMIN", 1));
+        VoterClient member = VoterClient.of(space.aMember(1));
+        Proposal other = votes.open(Proposal.running(space.id()));
+        Proposal proposal = Proposal.running(space.id());
+        archives.open(proposal);
+        archives.close(proposal, admin);
+        String route = "/api/v1/proposals/" + proposal.id() + "/auditor-link";
+
+        member.with().post(route).then().statusCode(403);
+        String replaced = auditorsAddress(admin.with().post(route).path("path"));
+        String link = auditorsAddress(admin.with().post(route).path("path"));
+
+        assertVerified(verify(null, link));
+        admin.with().get(route).then().body("expiresAt", notNullValue()).body("path", nullValue());
+        assertThat(verify(null, replaced).output()).contains("404 There is no such proposal");
+        assertThat(
+                        verify(null, link.replace(proposal.id().toString(), other.id().toString()))
+                                .output())
+                .contains("404 There is no such proposal");
+        ledger.tamper(
+                "UPDATE auditor_link SET expires_at = '2020-01-01' WHERE proposal_id = ?",
+                proposal.id());
+        assertThat(verify(null, link).status()).isEqualTo(2);
+        link = auditorsAddress(admin.with().post(route).path("path"));
+        admin.with().delete(route).then().body("expiresAt", nullValue());
+        assertThat(verify(null, link).status()).isEqualTo(2);
+    }
+
+    private static String auditorsAddress(String path) {
+        return "http://127.0.0.1:" + RestAssured.port + path;
     }
 
     @Test

@@ -33,6 +33,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -98,10 +100,18 @@ public class SecretFixture {
     static ArchiveFixture.Verdict command(VoterClient caller, String... words) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
+        // Tests end votes ahead of their time.
+        Clock later = Clock.offset(Clock.systemUTC(), Duration.ofDays(2));
         try {
+            SecretMain.Device device =
+                    new SecretMain.Device(
+                            Files.createTempDirectory(Path.of("target"), "trustee"),
+                            later,
+                            _ -> true);
             return new ArchiveFixture.Verdict(
-                    SecretMain.run(words, caller.token(), out, out), output.toString(UTF_8));
-        } catch (InterruptedException e) {
+                    SecretMain.run(words, caller.token(), out, out, device),
+                    output.toString(UTF_8));
+        } catch (InterruptedException | IOException e) {
             throw new IllegalStateException(e);
         }
     }

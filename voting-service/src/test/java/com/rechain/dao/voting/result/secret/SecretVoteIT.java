@@ -8,10 +8,13 @@ import static com.rechain.dao.voting.result.secret.SecretFixture.encrypt;
 import static com.rechain.dao.voting.result.secret.SecretFixture.put;
 import static com.rechain.dao.voting.result.secret.SecretFixture.secret;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.platform.sql.Primary;
@@ -42,6 +45,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -332,6 +336,48 @@ class SecretVoteIT {
 
         Votes.await(() -> ledger.row(proposal.id()).state() == BoxState.CANCELED);
         assertThat(hasKeys(proposal)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {"leastBallots":"3"}                                          | FEW_BALLOTS
+                    {"quorum":{"base":"CAST","comparison":"GE","amount":"1040"}}  | QUORUM
+                    """)
+    void tooFewBallotsAreNeverDecrypted(String rules, String why) {
+        Proposal proposal = secret(space, SystemName.BASIC, rules);
+        archives.open(proposal);
+        cast(ada, proposal, "1");
+
+        secrets.end(proposal, ada, "OPENED");
+
+        ada.get("/result?explain=true", proposal)
+                .then()
+                .body("outcome", equalTo("NO_QUORUM"))
+                .body("result.sealed", equalTo(why))
+                .body("result.scores.score", contains("0", "0", "0"))
+                .body("steps.code", allOf(hasItem("SEALED"), not(hasItem("SCORE"))));
+        assertThat(hasKeys(proposal)).isFalse();
+        assertThat(
+                        primary.<Map<Integer, String>>call(connection ->
+                                SecretElectionRows.decryptions(connection, proposal.id())))
+                .isEmpty();
+        assertVerified(verify(null, address(proposal)));
+    }
+
+    @Test
+    void aVoteWhoseKeysARestoreHasDeletedIsCanceled() {
+        Proposal proposal = votes.open(secret(space, SystemName.BASIC, "{}"));
+        cast(ada, proposal, "1");
+        ledger.tamper(
+                "UPDATE secret_election SET sealed_keys = NULL WHERE proposal_id = ?",
+                proposal.id());
+
+        secrets.end(proposal, ada, "CANCELED");
+
+        ada.get("/result", proposal).then().statusCode(404).body("code", equalTo("no-result"));
     }
 
     private boolean hasKeys(Proposal proposal) {

@@ -25,6 +25,7 @@ import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeUserServiceResource;
+import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.result.archive.ArchiveFixture;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
@@ -41,6 +42,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +57,7 @@ class TrusteeIT {
     @Inject ArchiveFixture archives;
     @Inject SecretFixture secrets;
     @Inject Ledger ledger;
+    @Inject Votes votes;
 
     @Test
     void twoOfThreeOpenTheResultOfAVoteThatBeganWithThem(@TempDir Path folder) throws IOException {
@@ -89,6 +92,14 @@ class TrusteeIT {
                 .body("step", equalTo("AWAITING_TRUSTEES"))
                 .body("trustees.hasOpened", contains(false, false, true));
         voter.get("/result", proposal).then().statusCode(423);
+        String reminders = "/api/v1/proposals/" + proposal.id() + "/secret/reminders";
+        remind(voter, reminders, keepers.get(1)).then().statusCode(403);
+        remind(admin, reminders, keepers.get(2)).then().statusCode(409);
+        remind(admin, reminders, keepers.get(1)).then().statusCode(204);
+        remind(admin, reminders, keepers.get(1))
+                .then()
+                .statusCode(409)
+                .body("detail", containsString("ten minutes"));
         SecretFixture.open(keepers.get(0), proposal, folder);
         secrets.awaitStep(proposal, voter, "OPENED");
         voter.get("/result", proposal).then().body("result.scores.score", contains("0", "5", "0"));
@@ -146,6 +157,17 @@ class TrusteeIT {
         SecretFixture.name(stranger.client(), space, keepers, 2).then().statusCode(404);
         SecretFixture.name(admin, space, keepers, 4).then().statusCode(400);
         SecretFixture.name(admin, space, keepers, 1).then().statusCode(400);
+        SecretFixture.name(
+                        admin,
+                        space,
+                        Stream.concat(
+                                        keepers.stream(),
+                                        SecretFixture.threeMembers(space).stream().limit(1))
+                                .toList(),
+                        2)
+                .then()
+                .statusCode(400)
+                .body("errors[0].rule", equalTo("above-half"));
         SecretFixture.name(admin, space, List.of(keepers.get(0), keepers.get(0)), 2)
                 .then()
                 .statusCode(400);
@@ -192,10 +214,30 @@ class TrusteeIT {
                 .then()
                 .statusCode(409);
 
+        String reminders = "/api/v1/spaces/" + space.id() + "/trustees/" + id + "/reminders";
+        remind(keepers.get(1).client(), reminders, ada).then().statusCode(409);
+        remind(ada.client(), reminders, keepers.get(1)).then().statusCode(200);
         space.remove(keepers.get(2).client().userId());
         Votes.await(() ->
                 SecretFixture.trustees(ada.client(), space)
                         .<Boolean>path("forming.trustees[2].hasLeft"));
+    }
+
+    @Test
+    void aVoteThatItsTrusteesCouldNotOpenIsCanceledAtItsStart() {
+        FakeSpace space = users.aSpace();
+        SecretFixture.ceremony(space)
+                .subList(1, 3)
+                .forEach(keeper -> space.remove(keeper.client().userId()));
+        Proposal proposal = secret(space, SystemName.BASIC, "{}");
+
+        votes.publish(proposal);
+
+        Votes.await(() -> ledger.row(proposal.id()).state() == BoxState.CANCELED);
+    }
+
+    private static Response remind(VoterClient by, String path, SecretFixture.Keeper whom) {
+        return by.with().body(Map.of("userId", whom.client().userId())).post(path);
     }
 
     private static Response decrypt(VoterClient trustee, Proposal proposal, String decryption) {

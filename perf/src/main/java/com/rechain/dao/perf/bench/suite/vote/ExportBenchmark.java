@@ -85,7 +85,10 @@ public final class ExportBenchmark implements Benchmark {
                                 TIME,
                                 seconds(export::openStream),
                                 seconds(() -> query.start().getInputStream())));
-        archive(trial, platform, new SeededLog(stores, proposal));
+        archive(
+                trial,
+                platform,
+                new SeededLog(stores, proposal, Instant.now().truncatedTo(ChronoUnit.SECONDS)));
     }
 
     private static void archive(Trial trial, TemporaryPlatform platform, SeededLog log)
@@ -104,7 +107,11 @@ public final class ExportBenchmark implements Benchmark {
             trial.figures().add(SIZE, Files.copy(archive, file) / 1e6);
         }
         trial.figures().add(ARCHIVE, (System.nanoTime() - began) / 1e9);
-        trial.figures().add(VERIFYING, new VerifierRun(file, "VERIFIED:").ofOurJar(trial.root()));
+        trial.figures()
+                .add(
+                        VERIFYING,
+                        new VerifierRun(file, "UNCONFIRMED: the archive agrees with itself")
+                                .ofOurJar(trial.root()));
     }
 
     private static ProcessBuilder query(Path client, Database database, UUID vote) {

@@ -9,6 +9,7 @@ import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.seed.layout.SeededProposal;
 import com.rechain.dao.services.Schema;
 import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.VoteRecord;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -16,11 +17,22 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 
-/** Hands a seeded open vote to the sequencer and ends it, so that it gets a whole archive. */
-record SeededLog(PlatformDatabases stores, SeededProposal vote) {
+/**
+ * Hands a seeded open vote to the sequencer and ends it, so that it gets a whole archive.
+ *
+ * @param end a past time after the last ballot
+ */
+record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
+    /** The hash of a {@link BallotLabel}, so that a million ballots need not leave the database. */
+    private static final String LABEL =
+            """
+            UNHEX(SHA2(CONCAT('{"ballotHash":"', LOWER(HEX(ballot_hash)), '","kind":"BALLOT","proposalId":"%s","revision":"', revision,
+            '","salt":"', LEFT(SHA2(CONCAT('label ', LOWER(HEX(nonce))), 256), 32), '","voterId":"',
+            LOWER(INSERT(INSERT(INSERT(INSERT(HEX(voter_id), 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-')), '"}'), 256))\
+            """;
+
     private static final Duration MAX_WAIT = Duration.ofMinutes(15);
 
     /** Returns when the log has the vote and all its ballots. */
@@ -28,42 +40,43 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote) {
         Reply shown = stores.anonymous().get(path("")).orFail();
         queue(
                 new VoteRecord(VoteRecord.Kind.PUBLISHED, vote.id())
+                        .with(VoteRecord.LOG_FORMAT, 2)
                         .with("spaceId", vote.spaceId())
                         .with("title", shown.text("title"))
                         .with("bodyHash", Sha256.hex(shown.text("body")))
                         .withAll("choices", vote.options())
                         .with("rulesHash", vote.rules().hash())
                         .with("startsAt", vote.startsAt())
-                        .with("endsAt", vote.endsAt()));
+                        .with("endsAt", end));
+        Reply electorate = stores.anonymous().get(path("/electorate")).orFail();
         queue(
                 new VoteRecord(VoteRecord.Kind.ELECTORATE, vote.id())
-                        .with(
-                                "merkleRoot",
-                                stores.anonymous()
-                                        .get(path("/electorate"))
-                                        .orFail()
-                                        .text("merkleRoot")));
+                        .with("merkleRoot", electorate.text("merkleRoot"))
+                        .with("invitees", 0)
+                        .with("weightDecimals", electorate.json().path("weightDecimals").asInt()));
         stores.change(
                 Schema.VOTING,
                 """
                 INSERT INTO log_queue (lane, id, entries)
-                SELECT 0, LEFT(ballot_hash, 2), GROUP_CONCAT(proposal_id, ballot_hash SEPARATOR '')
-                FROM ballot WHERE proposal_id = %s GROUP BY LEFT(ballot_hash, 2)\
+                SELECT 0, LEFT(ballot_hash, 2), GROUP_CONCAT(proposal_id, %s, proposal_id, ballot_hash SEPARATOR '')
+                FROM ballot_revision WHERE proposal_id = %s GROUP BY LEFT(ballot_hash, 2)\
                 """
-                        .formatted(id()));
+                        .formatted(LABEL.formatted(vote.id()), id()));
         if (!Await.until(MAX_WAIT, this::isQueueEmpty)) {
             throw new IllegalStateException("the sequencer did not log the ballots");
         }
     }
 
-    /** Moves the end to now. Returns the seconds until the result can be read. */
+    /**
+     * Moves the end of the box to that of the log. Returns the seconds until the result can be
+     * read.
+     */
     double close() throws SQLException {
-        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        queue(new VoteRecord(VoteRecord.Kind.END_MOVED, vote.id()).with("endsAt", now));
+        Instant now = Instant.now();
         stores.change(
                 Schema.VOTING,
                 "UPDATE box SET ends_at = '%s' WHERE proposal_id = %s"
-                        .formatted(now.toString().replace("Z", ""), id()));
+                        .formatted(end.toString().replace("Z", ""), id()));
         ApiClient anonymous = stores.anonymous();
         if (!Await.until(MAX_WAIT, () -> anonymous.get(path("/result")).succeeded())) {
             throw new IllegalStateException("the vote has no result");

@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.proposal.lifecycle.publishing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.api.IfMatch;
@@ -95,7 +96,10 @@ public class PublishService {
                     when RunoffRules.isRequiredBy(rules) && !RunoffRules.isPossibleUnder(rules) ->
                     new LifecycleOutcome.Refused(PublishChecks.impossibleRunoff());
             case Parsed.Accepted<Rules>(Rules rules) -> {
-                draft.convertTo(permission.scale());
+                draft.convertTo(
+                        new WeightScale(
+                                permission.scale().decimals(),
+                                rules.oneMemberOneVote() ? null : permission.scale().unit()));
                 Rules scaled =
                         WeightAmounts.scalePreset(
                                 rules, wording, defaults, permission.scale().decimals());

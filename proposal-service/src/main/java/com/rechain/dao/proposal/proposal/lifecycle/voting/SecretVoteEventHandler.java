@@ -80,9 +80,15 @@ public class SecretVoteEventHandler implements EventHandler {
             throw new PoisonEventException("it has no proposalId");
         }
         String reason =
-                "TOO_LARGE".equals(failed.reason())
-                        ? "This space has too many voters, or too much weight, for a secret vote."
-                        : "Too few trustees opened the result of this secret vote in time.";
+                switch (String.valueOf(failed.reason())) {
+                    case "TOO_LARGE" ->
+                            "This space has too many voters, or too much weight, for a secret vote.";
+                    case "TRUSTEES_LEFT" ->
+                            "Too few trustees are still members to open the result of this secret vote.";
+                    case "RESTORED" ->
+                            "The platform was restored from a backup that lacks the result of this secret vote.";
+                    default -> "Too few trustees opened the result of this secret vote in time.";
+                };
         transitions.withLock(
                 proposalId,
                 (proposal, now) -> {

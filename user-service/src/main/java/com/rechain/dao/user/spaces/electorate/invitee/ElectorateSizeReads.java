@@ -1,21 +1,23 @@
 package com.rechain.dao.user.spaces.electorate.invitee;
 
 import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Counts the members and invitees of a space on the replica. */
 @ApplicationScoped
 public class ElectorateSizeReads {
     private static final String MEMBERS =
-            "SELECT COUNT(*), COALESCE(SUM("
+            "SELECT COUNT(*), COALESCE(SUM(weight > 0), 0), COALESCE(MIN(NULLIF(weight, 0)), 0), COALESCE(MAX(weight), 0) FROM (SELECT "
                     + WeightLedger.CURRENT_WEIGHT
-                    + " > 0), 0)"
-                    + " FROM membership m WHERE m.space_id = ? AND m.state = 'ACTIVE'";
+                    + " AS weight FROM membership m WHERE m.space_id = ? AND m.state = 'ACTIVE') members";
 
     private final ReplicaReads reads;
     private final Clock clock;
@@ -38,8 +40,23 @@ public class ElectorateSizeReads {
                                             row.getLong(1),
                                             row.getLong(2),
                                             invitees.size(),
-                                            withWeight))
+                                            withWeight,
+                                            differ(
+                                                    invitees,
+                                                    Columns.number(row, 3),
+                                                    Columns.number(row, 4))))
                     .orElseThrow();
         });
+    }
+
+    private static boolean differ(
+            List<EligibleInvitee> invitees, BigInteger least, BigInteger most) {
+        return Stream.concat(
+                                Stream.of(least, most),
+                                invitees.stream().map(one -> one.weight().value()))
+                        .filter(weight -> weight.signum() > 0)
+                        .distinct()
+                        .count()
+                > 1;
     }
 }

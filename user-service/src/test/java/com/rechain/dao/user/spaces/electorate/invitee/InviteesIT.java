@@ -86,7 +86,8 @@ class InviteesIT {
                 .get(SIZE, space)
                 .then()
                 .body("invitees", equalTo(4))
-                .body("inviteesWithWeight", equalTo(3));
+                .body("inviteesWithWeight", equalTo(3))
+                .body("weightsDiffer", equalTo(true));
     }
 
     @Test
@@ -162,9 +163,19 @@ class InviteesIT {
 
         owner.puts(space, ada, Map.of("role", "MEMBER", "weight", "0")).then().statusCode(201);
 
-        assertThat(fresh(ada.asks()).get(SIZE, space).jsonPath().<String, Integer>getMap("$"))
+        assertThat(fresh(ada.asks()).get(SIZE, space).jsonPath().<String, Object>getMap("$"))
                 .isEqualTo(
-                        Map.of("members", 2, "voters", 1, "invitees", 1, "inviteesWithWeight", 1));
+                        Map.of(
+                                "members",
+                                2,
+                                "voters",
+                                1,
+                                "invitees",
+                                1,
+                                "inviteesWithWeight",
+                                1,
+                                "weightsDiffer",
+                                false));
     }
 
     @Test
