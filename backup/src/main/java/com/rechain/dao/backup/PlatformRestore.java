@@ -151,6 +151,7 @@ final class PlatformRestore implements AutoCloseable {
         LastBackupTime.note(settings.schemas(), Instant.parse(plan.manifest().takenAt()));
         for (SchemaRestore schema : schemas.sequencedValues().reversed()) {
             schema.endLogOrigin();
+            schema.forgetKeysOfEndedVotes();
             schema.finish();
         }
     }

@@ -103,6 +103,31 @@ class BackupIT {
         assertThat(kafka.next("notification-service", "user-events")).isEqualTo(later + 1);
     }
 
+    @Test
+    void aSecretVoteThatHasEndedIsRestoredWithoutItsKeys() throws Exception {
+        platform.run(
+                """
+                INSERT INTO voting.secret_election (proposal_id, election, trustees, open_within_days, sealed_keys)
+                VALUES (UNHEX(MD5('ended')), 'ended', '', 14, 'keys'), (UNHEX(MD5('runs')), 'runs', '', 14, 'keys')\
+                """);
+        platform.run(
+                """
+                INSERT IGNORE INTO voting.box (proposal_id, state, starts_at, ends_at)
+                VALUES (UNHEX(MD5('ended')), 'OPEN', '2019-01-01', '2020-01-01'), (UNHEX(MD5('runs')), 'OPEN', '2019-01-01', '2999-01-01')\
+                """);
+        try {
+            restore(backUp("secret.zip"), true);
+
+            assertThat(
+                            platform.column(
+                                    "SELECT election FROM voting.secret_election WHERE sealed_keys IS NOT NULL"))
+                    .containsExactly("runs");
+        } finally {
+            platform.run("DELETE FROM voting.secret_election");
+            platform.run("DELETE FROM voting.box");
+        }
+    }
+
     /** They may lie in the same bucket. Each backup would be twice as large as the one before. */
     @Test
     void aBackupContainsNoOlderOnes() throws Exception {

@@ -165,6 +165,18 @@ public final class SchemaRestore implements AutoCloseable {
         }
     }
 
+    /**
+     * Deletes the keys of secret votes that have ended, so that voting-service cancels them. Such a
+     * vote may have been decrypted since the backup, and a second total would show the lost
+     * ballots.
+     */
+    public void forgetKeysOfEndedVotes() throws SQLException {
+        if (tables().contains("secret_election")) {
+            execute(
+                    "UPDATE secret_election SET sealed_keys = NULL WHERE proposal_id IN (SELECT proposal_id FROM box WHERE ends_at <= UTC_TIMESTAMP(6))");
+        }
+    }
+
     /** Makes the schema usable, with one atomic statement. */
     public void finish() throws SQLException {
         List<String> tables = tables();

@@ -69,7 +69,7 @@ class BackupDrillIT {
         JsonNode receipt = receipt(ended, community.owner());
         List<JsonNode> receipts = receipts(running, voters.subList(0, 2));
         byte[] image = picture.bytes();
-        Vote secret = community.openVote(Community.SHORT.multipliedBy(2), Community.SECRET);
+        Vote secret = community.openVote(Duration.ofHours(1), Community.SECRET);
         secret.castInSecret(community.owner(), "2");
         Path earlier = Files.writeString(folder.resolve("checkpoint"), checkpoint());
 
@@ -105,9 +105,8 @@ class BackupDrillIT {
                 .containsExactly(Integer.toString(ENOUGH), "0", "0");
         assertThat(Verifier.verify(running, "--checkpoint", earlier.toString()))
                 .contains("The log was restored from a backup", "VERIFIED");
-        assertThat(Vote.scores(secret.awaitState("DEFEATED").tally()))
-                .containsExactly("0", "1", "0");
-        assertThat(Verifier.verify(secret)).contains("VERIFIED");
+        secret.castInSecret(again(voters.getFirst()), "1");
+        assertThat(secret.ballots()).hasSize(2);
     }
 
     /** A vote that all three services know to have ended, on a proposal with a picture. */

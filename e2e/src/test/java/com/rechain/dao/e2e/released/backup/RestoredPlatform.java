@@ -16,6 +16,7 @@ import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.workspace.Workspace;
 import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.services.ServiceName;
+import com.rechain.dao.tally.verify.SecretMain;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +27,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -56,6 +59,9 @@ final class RestoredPlatform implements AutoCloseable {
             JOIN credential known ON known.account_id = ada.id
             SET c.secret = known.secret\
             """;
+
+    private static final String KEEP_KEYS =
+            "UPDATE secret_election SET open_within_days = 36500, sealed_keys = UNHEX(?) WHERE proposal_id = UNHEX(REPLACE(?, '-', '')) AND sealed_keys IS NULL";
 
     private final BackupFile backup;
     private final Path state;
@@ -107,6 +113,12 @@ final class RestoredPlatform implements AutoCloseable {
 
     ApiClient anyone() {
         return anyone;
+    }
+
+    /** A computer whose clock stands at a time, and whose owner agrees to everything. */
+    SecretMain.Device device(Instant now) {
+        return new SecretMain.Device(
+                state.resolve("trustees"), Clock.fixed(now, ZoneOffset.UTC), _ -> true);
     }
 
     /** Writes a file for a command, and returns its path. */
@@ -165,13 +177,23 @@ final class RestoredPlatform implements AutoCloseable {
         backing.close();
     }
 
-    /** Trustees have 14 days from the end of a vote, and the test must hold on any later day. */
+    /**
+     * A restore takes the keys from a secret vote whose end has passed. They are put back, as if it
+     * had come before the end, and trustees get more than 14 days: the test must hold on any day.
+     */
     private void letTrusteesComeLate() throws SQLException {
-        if (backup.tables().contains("voting.secret_election")) {
-            try (Connection connection =
-                            backing.primary().connect(backing.primary().admin(), "voting");
-                    Statement sql = connection.createStatement()) {
-                sql.executeUpdate("UPDATE secret_election SET open_within_days = 36500");
+        if (!backup.tables().contains("voting.secret_election")) {
+            return;
+        }
+        try (Connection connection =
+                        backing.primary().connect(backing.primary().admin(), "voting");
+                PreparedStatement update = connection.prepareStatement(KEEP_KEYS)) {
+            for (Row vote : backup.rows("voting.secret_election")) {
+                if (vote.has("sealed_keys")) {
+                    update.setString(1, vote.text("sealed_keys"));
+                    update.setString(2, vote.text("proposal_id"));
+                    assertThat(update.executeUpdate()).as("votes without keys").isOne();
+                }
             }
         }
     }

@@ -14,6 +14,7 @@ import com.rechain.dao.tally.verify.SecretMain;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -81,10 +82,12 @@ final class SecretVoteChecks {
                         .findFirst()
                         .orElseThrow();
         String[] words = {"open", platform.url() + "/p/" + vote.text("proposal_id"), sheet};
+        Row box = platform.backup().row("voting.box", "proposal_id", vote.text("proposal_id"));
+        SecretMain.Device device = platform.device(Instant.parse(box.text("ends_at")));
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
         try {
-            assertThat(SecretMain.run(words, trustee.accessToken(), out, out))
+            assertThat(SecretMain.run(words, trustee.accessToken(), out, out, device))
                     .as(() -> output.toString(UTF_8))
                     .isZero();
         } catch (InterruptedException e) {
