@@ -211,6 +211,7 @@ voting-service:
   redis: true
   kafka: true
   internalSecret: true
+  voteSecrets: true
   callsUserService: true
   callsProposalService: true
   networkPolicy:

@@ -118,6 +118,12 @@ spec:
             - name: DAO_INTERNAL_SECRET
               valueFrom:
                 secretKeyRef: {name: "dao-trial", key: "internal"}
+            - name: DAO_PUBLIC_LOG_SECRET
+              valueFrom:
+                secretKeyRef: {name: "dao-trial", key: "public-log", optional: true}
+            - name: DAO_SECRET_BALLOTS_SECRETS
+              valueFrom:
+                secretKeyRef: {name: "dao-trial", key: "secret-ballots", optional: true}
             - {name: DAO_PUBLIC_URL, value: "http://localhost:8080"}
             - {name: DAO_OTEL_ENABLED, value: "false"}
             - {name: DAO_METRICS_OTLP_ENABLED, value: "false"}

@@ -123,6 +123,12 @@ spec:
             - name: DAO_INTERNAL_SECRET
               valueFrom:
                 secretKeyRef: {name: "dao-internal", key: "internal"}
+            - name: DAO_PUBLIC_LOG_SECRET
+              valueFrom:
+                secretKeyRef: {name: "dao-internal", key: "public-log", optional: true}
+            - name: DAO_SECRET_BALLOTS_SECRETS
+              valueFrom:
+                secretKeyRef: {name: "dao-internal", key: "secret-ballots", optional: true}
           resources:
             limits:
               cpu: "2"
@@ -174,6 +180,12 @@ spec:
             - name: DAO_INTERNAL_SECRET
               valueFrom:
                 secretKeyRef: {name: "dao-internal", key: "internal"}
+            - name: DAO_PUBLIC_LOG_SECRET
+              valueFrom:
+                secretKeyRef: {name: "dao-internal", key: "public-log", optional: true}
+            - name: DAO_SECRET_BALLOTS_SECRETS
+              valueFrom:
+                secretKeyRef: {name: "dao-internal", key: "secret-ballots", optional: true}
             - {name: DAO_PUBLIC_URL, value: "https://dao.example.org"}
             - {name: DAO_OTEL_ENABLED, value: "true"}
             - {name: DAO_OTEL_ENDPOINT, value: "http://otel-collector.monitoring:4318"}

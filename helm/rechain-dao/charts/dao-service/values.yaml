@@ -65,6 +65,8 @@ kafka: false
 smtp: false
 # -- Whether the service takes or makes internal calls (global.internalSecret)
 internalSecret: false
+# -- Whether it reads the keys public-log and secret-ballots from the Secret of global.internalSecret, if that has them
+voteSecrets: false
 # -- Whether the service asks user-service
 callsUserService: false
 # -- Whether the service asks proposal-service

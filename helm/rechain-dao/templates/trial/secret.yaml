@@ -1,7 +1,11 @@
 {{- if and .Values.global.trial.enabled (not .Values.global.trial.existingSecret) }}
 {{- $name := include "rechain-dao.trialSecret" . }}
 {{- $kept := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
-{{- $lengths := dict "mysql-root" 32 "mysql-replicator" 24 "internal" 32 "key-encryption" 32 "webhook" 48 }}
+{{- $lengths := dict "mysql-root" 32 "mysql-replicator" 24 "internal" 32 "key-encryption" 32 "webhook" 48 "secret-ballots" 32 }}
+{{- /* Not for a trial that began without it: the key of its public log would change. */}}
+{{- if or (not $kept) (hasKey $kept "public-log") }}
+{{- $_ := set $lengths "public-log" 32 }}
+{{- end }}
 {{- range $schema := list "users" "proposals" "voting" "notifications" "media" }}
 {{- range $role := list "owner" "app" "read" }}
 {{- $_ := set $lengths (printf "%s-%s" $schema $role) 32 }}

@@ -62,6 +62,20 @@
 {{- if .Values.internalSecret }}
 {{ include "dao-service.fromSecret" (list "DAO_INTERNAL_SECRET" (ternary (include "dao-service.trialSecret" .) $global.internalSecret.secretName $trial) (ternary "internal" $global.internalSecret.key $trial)) }}
 {{- end }}
+{{- if .Values.voteSecrets }}
+{{- $own := keys .Values.env }}
+{{- range concat $global.extraEnv .Values.extraEnv }}
+{{- $own = append $own .name }}
+{{- end }}
+{{- $secret := ternary (include "dao-service.trialSecret" .) $global.internalSecret.secretName $trial }}
+{{- range $name, $key := dict "DAO_PUBLIC_LOG_SECRET" "public-log" "DAO_SECRET_BALLOTS_SECRETS" "secret-ballots" }}
+{{- if not (has $name $own) }}
+- name: {{ $name }}
+  valueFrom:
+    secretKeyRef: {name: {{ $secret | quote }}, key: {{ $key | quote }}, optional: true}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- if .Values.keyEncryption.enabled }}
 {{ include "dao-service.fromSecret" (list "DAO_TOKENS_KEY_ENCRYPTION_KEY" (ternary (include "dao-service.trialSecret" .) .Values.keyEncryption.secretName $trial) (ternary "key-encryption" .Values.keyEncryption.key $trial)) }}
 {{- end }}

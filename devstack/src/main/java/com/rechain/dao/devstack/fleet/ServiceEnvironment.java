@@ -60,6 +60,10 @@ final class ServiceEnvironment {
                 || service == ServiceName.MEDIA_SERVICE) {
             variables.put("DAO_PROPOSAL_SERVICE_URL", url(ServiceName.PROPOSAL_SERVICE));
         }
+        if (service == ServiceName.VOTING_SERVICE) {
+            variables.put("DAO_PUBLIC_LOG_SECRET", backing.secrets().value("public-log"));
+            variables.put("DAO_SECRET_BALLOTS_SECRETS", backing.secrets().value("secret-ballots"));
+        }
         if (service == ServiceName.NOTIFICATION_SERVICE) {
             variables.put("DAO_VOTING_SERVICE_URL", url(ServiceName.VOTING_SERVICE));
             // FleetSettings.withMail switches it on.
