@@ -59,6 +59,12 @@
             <artifactId>jspecify</artifactId>
             <scope>provided</scope>
         </dependency>
+        <dependency>
+            <!-- Built first, because the site offers its verifier for download. -->
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally</artifactId>
+            <scope>provided</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -61,6 +61,7 @@ const routes: Route[] = [
     messages: ["proposal", "roles", "rules"],
     prefetch: prefetchProposal,
   },
+  { path: "/p/:id/auditor", load: () => import("./pages/verify/auditor"), messages: ["check"] },
   { path: "/p/:id/ballot", load: () => import("./pages/mail-links/ballot-link"), messages: ["link", "proposal"] },
   { path: "/p/:id/check", load: () => import("./pages/proposal/audit/audit"), messages: ["ballot", "check"] },
   { path: "/p/:id/turnout", load: () => import("./pages/proposal/turnout/turnout"), messages: ["account", "turnout"] },
@@ -177,11 +178,13 @@ const routes: Route[] = [
     messages: ["link", "notification-settings"],
   },
   { path: "/terms", load: () => import("./pages/site/terms"), messages: ["legal", "not-found"] },
+  { path: "/trustee", load: () => import("./pages/mail-links/trustee-link"), messages: ["secret"] },
   {
     path: "/u/:handle",
     load: () => import("./pages/account/public-profile/public-profile"),
     messages: ["person", "roles"],
   },
+  { path: "/verify", load: () => import("./pages/verify/verify"), messages: ["check"] },
   { path: "/write", load: () => import("./pages/write/write"), messages: ["account", "editor", "roles", "write"] },
   { path: "/write/:id", load: () => import("./pages/write/edit-draft"), messages: ["account", "editor", "write"] },
 ];

@@ -51,7 +51,6 @@ import "./i18n/errors";
 import "./i18n/intl-cache";
 import "./i18n/language";
 import "./i18n/messages";
-import "./i18n/names";
 import "./i18n/numbers";
 import "./rules/roles";
 import "./shell/router";

@@ -14,7 +14,7 @@ const MAX_PICTURE_BYTES = 500_000;
 
 /** Paths that the server renders. A test compares them with the routes of the gateway. */
 const SERVER_PATHS =
-  /^\/(api|\.well-known|log|links|invitation-links|sign-in|unsubscribe|docs|openapi\.\w+|health|images|files)(\/|$)/;
+  /^\/(api|\.well-known|log|links|invitation-links|sign-in|unsubscribe|docs|openapi\.\w+|health|images|files|downloads)(\/|$)/;
 
 /** An uploaded picture. The same name always means the same picture, in one of several widths. */
 const PICTURE = /^\/(?:images|files)\/([a-z2-7]{32})-/;

@@ -1,6 +1,6 @@
 // Builds the site for developers, into dist/: `npm run build`. Maven does the same without Node (src/main/java).
 import { execFileSync } from "node:child_process";
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
@@ -19,6 +19,7 @@ export function build({ isDev = false } = {}) {
   const meta = JSON.parse(readFileSync(`${root}dist/meta.json`, "utf8"));
   writeIndex(meta);
   writeWorker(meta);
+  writeOffline();
   return meta;
 }
 
@@ -93,6 +94,22 @@ function writeWorker(meta) {
   const code = readFileSync(`${root}dist${worker}`, "utf8");
   writeFileSync(`${root}dist/worker.js`, `const FILES=${JSON.stringify(["/", ...files])};\n${code}`);
   rmSync(`${root}dist${worker}`);
+}
+
+/** The verifier as one page that works without a network. */
+function writeOffline() {
+  const options = readFileSync(`${root}offline.args`, "utf8").trim().split("\n");
+  execFileSync(`${root}node_modules/.bin/esbuild`, [...options, "--outdir=dist/offline"], {
+    cwd: root,
+    stdio: "inherit",
+  });
+  const made = { style: "main.css", script: "offline.js" };
+  const page = readFileSync(`${root}src/offline.html`, "utf8").replace(/\{(style|script)\}/g, (_, name) =>
+    readFileSync(`${root}dist/offline/${made[name]}`, "utf8"),
+  );
+  rmSync(`${root}dist/offline`, { recursive: true });
+  mkdirSync(`${root}dist/downloads`);
+  writeFileSync(`${root}dist/downloads/dao-verify.html`, page);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

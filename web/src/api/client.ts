@@ -94,6 +94,14 @@ async function send(method: Method, template: string, request: Request): Promise
       spaceChanges++;
     }
     if (result !== null) {
+      // Voters, trustees and auditors know a vote by its address.
+      if (
+        method === "get" &&
+        template === "/api/v1/proposals/{id}" &&
+        (result.data as Schemas["Proposal"]).id !== `${request.path?.id}`.toLowerCase()
+      ) {
+        throw networkProblem("another proposal");
+      }
       return result;
     }
     const problem = response instanceof Response ? await readProblem(response) : response;
@@ -152,6 +160,7 @@ function fetchWith(token: string | null, method: Method, address: string, reques
   // For guests it would only bypass the caches.
   add("Freshness-Token", token && freshnessToken());
   add("If-Match", request.ifMatch);
+  add("Auditor-Link", request.auditorLink);
   add("Idempotency-Key", key);
   const body = request.body === undefined ? null : encode(request.body, headers);
   return fetch(address, { method: method.toUpperCase(), headers, body, signal: request.signal ?? null });

@@ -74,6 +74,8 @@ export interface RequestOptions {
   ifMatch?: string | null;
   /** The idempotency key. By default each call gets a new one. */
   key?: string;
+  /** The secret of an auditor's link, in place of a sign-in. */
+  auditorLink?: string;
   signal?: AbortSignal;
 }
 

@@ -7,6 +7,7 @@ import { sha256Hex } from "./sha256";
 export interface KeptReceipt {
   receipt: Schemas["Receipt"];
   receiptSignature?: string | null;
+  keyFingerprint?: string | null;
 }
 
 /** Reads a receipt, alone or beside its signature, also in the UTF-16 of Windows. Returns null if it is neither. */
@@ -15,15 +16,31 @@ export async function readReceipt(saved: Blob): Promise<KeptReceipt | null> {
   const text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
   try {
     const file = JSON.parse(text);
-    const { receipt, receiptSignature } = "receipt" in file ? file : { receipt: file, receiptSignature: null };
+    const kept = "receipt" in file ? file : { receipt: file, receiptSignature: null };
     const needed = ["proposalId", "voterId", "choice", "weight", "rulesHash", "nonce", "castAt", "ballotHash"];
-    return needed.every((name) => name in receipt) ? { receipt, receiptSignature } : null;
+    return needed.every((name) => name in kept.receipt) ? kept : null;
   } catch {
     return null;
   }
 }
 
-/** Whether the receipt's hash matches its content. */
+const HASHED = "castAt,choice,nonce,proposalId,reasonHash,revision,rulesHash,voterId,weight";
+
+/** Whether the receipt's hash matches its content. With a further field, it could also pass for a record. */
 export async function hasValidHash({ ballotHash, ...ballot }: Schemas["Receipt"]): Promise<boolean> {
-  return (await sha256Hex(canonicalJson(ballot))) === ballotHash;
+  return Object.keys(ballot).sort().join() === HASHED && (await sha256Hex(canonicalJson(ballot))) === ballotHash;
+}
+
+/** The hash of the record that stands before the ballot in the log. */
+export async function labelHash({
+  ballotHash,
+  proposalId,
+  revision,
+  nonce,
+  voterId,
+}: Schemas["Receipt"]): Promise<string> {
+  const salt = (await sha256Hex(`label ${nonce}`)).slice(0, 32);
+  return sha256Hex(
+    canonicalJson({ ballotHash, kind: "BALLOT", proposalId, revision: String(revision), salt, voterId }),
+  );
 }

@@ -17,11 +17,12 @@ export async function recount(
   groups: BallotGroup[],
   represented = 0n,
   sums: Sums | null = null,
+  sealed: Sums["cast"] | null = null,
 ): Promise<string> {
   const { proposalId, spaceId, startsAt, endsAt, scheduledEndsAt, electorateRoot, system } = result;
   const eligible = { ...result.eligible, represented: represented.toString() };
   const draw = await seededDraw(rules, choices.length);
-  const counted = countVote({ system, rules, choices, eligible, groups, sums }, draw);
+  const counted = countVote({ system, rules, choices, eligible, groups, sums, sealed }, draw);
   const rulesHash = await sha256Hex(canonicalJson(rules));
   const metadata = { proposalId, spaceId, startsAt, endsAt, scheduledEndsAt, electorateRoot, rulesHash };
   return sha256Hex(canonicalJson({ ...metadata, ...counted }));

@@ -1,14 +1,25 @@
+import type { ComponentChildren } from "preact";
 import { Badge } from "../components/text/badge";
 import { PersonById } from "./person";
 
+interface Trustee {
+  userId: string;
+  isDone: boolean;
+  state: string;
+  actions?: ComponentChildren;
+}
+
 /** Trustees, each with how far they are. */
-export function TrusteeList({ of }: { of: readonly { userId: string; isDone: boolean; state: string }[] }) {
+export function TrusteeList({ of }: { of: readonly Trustee[] }) {
   return (
     <ul class="trustees">
-      {of.map(({ userId, isDone, state }) => (
+      {of.map(({ userId, isDone, state, actions }) => (
         <li key={userId}>
           <PersonById id={userId} />
-          <Badge tone={isDone ? "good" : "quiet"}>{state}</Badge>
+          <span class="row">
+            <Badge tone={isDone ? "good" : "quiet"}>{state}</Badge>
+            {actions}
+          </span>
         </li>
       ))}
     </ul>

@@ -13,6 +13,7 @@ import {
 import { droppedOptions } from "./default-option";
 import { type CountInput, isElection, type ResultDocument, weightOf } from "./model";
 import { Ratio } from "./ratio";
+import { decideSealed } from "./sealed";
 import { allocateBudget } from "./systems/budget";
 import { fillSeats } from "./systems/election";
 import { countInstantRunoff } from "./systems/instant-runoff";
@@ -34,11 +35,15 @@ const noDraw: Draw = () => {
 export function countVote(vote: CountInput, draw: Draw = noDraw): CountResult {
   // Ballots with no weight left do not count.
   const groups = vote.groups.filter(({ weight }) => weight > 0n);
-  const cast: CastTotals = vote.sums?.cast ?? {
-    weight: groups.reduce((all, group) => all + weightOf(group), 0n),
-    ballots: groups.reduce((all, { ballots }) => all + ballots, 0n),
-  };
-  const { scores, ...rest } = decide({ ...vote, groups }, cast, draw);
+  const cast: CastTotals = vote.sealed ??
+    vote.sums?.cast ?? {
+      weight: groups.reduce((all, group) => all + weightOf(group), 0n),
+      ballots: groups.reduce((all, { ballots }) => all + ballots, 0n),
+    };
+  const { scores, ...rest } =
+    vote.sealed && cast.ballots > 0n
+      ? { ...decideSealed(vote, cast), scores: [] }
+      : decide({ ...vote, groups }, cast, draw);
   return {
     system: vote.system,
     eligible: eligibleOf(vote),

@@ -32,6 +32,8 @@ export interface CountInput {
   groups: readonly BallotGroup[];
   /** In place of the groups, for a secret vote. */
   sums?: Sums | null;
+  /** The turnout of a secret vote whose totals stay encrypted. */
+  sealed?: Sums["cast"] | null;
 }
 
 export function weightOf({ weight, ballots }: BallotGroup): bigint {

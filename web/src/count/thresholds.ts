@@ -48,7 +48,10 @@ function checkThreshold(base: ThresholdCheck["base"], measured: Ratio, all: bigi
   };
 }
 
-export function checkQuorum({ rules, eligible }: CountInput, measures: Measures): ThresholdCheck {
+export function checkQuorum(
+  { rules, eligible }: Pick<CountInput, "rules" | "eligible">,
+  measures: Measures,
+): ThresholdCheck {
   const rule = rules.quorum ?? { base: "CAST", comparison: "GE", amount: "0" };
   const { inFavour, against, abstaining, weight, ballots } = measures;
   const measured = {

@@ -23,7 +23,11 @@ export function summarizeResult(
   decidedBy: Schemas["DecidedBy"],
   model: TallyViewModel,
 ): ResultSummary {
-  return { headline: headlineOf(result, decidedBy), why: whyOf(result, decidedBy, model) };
+  const why =
+    result.sealed === "FEW_BALLOTS"
+      ? text("why.FEW_BALLOTS", { least: Number(model.rules.leastBallots) })
+      : whyOf(result, decidedBy, model);
+  return { headline: headlineOf(result, decidedBy), why: result.sealed ? `${why} ${text("sealed")}` : why };
 }
 
 function namesOf({ scores }: ResultDocument, options: readonly number[]): string {

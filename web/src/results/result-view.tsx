@@ -38,7 +38,7 @@ export function ResultView({ result, rules, decidedBy, scale = {} }: Props) {
           <p>{why}</p>
         </div>
       </div>
-      <ResultChart result={result} model={model} />
+      {!result.sealed && <ResultChart result={result} model={model} />}
       <ThresholdList thresholds={model.thresholds} />
       <p class="quiet small">
         {text(scale.weightUnit ? "turnout.unit" : "turnout", {
@@ -49,7 +49,7 @@ export function ResultView({ result, rules, decidedBy, scale = {} }: Props) {
         })}
         {represented > 0n && ` ${text("represented", { number: represented })}`}
       </p>
-      {!result.pairs && (
+      {!result.pairs && !result.sealed && (
         <Disclosure title={text("numbers")}>{() => <ResultTable model={model} result={result} />}</Disclosure>
       )}
     </div>

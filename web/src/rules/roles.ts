@@ -1,10 +1,5 @@
-// The roles in a space: their order, their rights and their names.
+// The roles in a space: their order and their rights.
 import type { Schemas } from "../api/types";
-import { messages } from "../i18n/messages";
-import { formatList } from "../i18n/numbers";
-
-/** Routes that use it must load the messages of `roles`. */
-export const roleText = messages<typeof import("../i18n/roles.en.json")>("roles");
 
 export type Role = Schemas["Role"];
 
@@ -32,19 +27,6 @@ export function canModerate(role: Role | undefined): boolean {
 /** The roles with at least the rights of `minRole`, the lowest first. */
 export function rolesFrom(minRole: Role): Role[] {
   return ROLES.filter((role) => isAtLeast(role, minRole));
-}
-
-/** "moderators, admins and owners" */
-export function formatRoles(list: readonly Role[], type?: "disjunction"): string {
-  return formatList(
-    list.map((role) => roleText(`some.${role}`)),
-    type,
-  );
-}
-
-/** Names all roles with at least the rights of `minRole`. */
-export function formatRolesFrom(minRole: Role): string {
-  return formatRoles(minRole === "MEMBER" ? [minRole] : rolesFrom(minRole));
 }
 
 const ASSIGNABLE_BY_ADMINS: readonly Role[] = ["MEMBER", "AUTHOR", "MODERATOR"];

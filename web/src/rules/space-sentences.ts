@@ -5,7 +5,8 @@ import { intlFormatter } from "../i18n/intl-cache";
 import { messages } from "../i18n/messages";
 import { formatWeight, type WeightScale } from "../i18n/weights";
 import type { Rules } from "./presets";
-import { formatRoles, formatRolesFrom, type Role } from "./roles";
+import { formatRoles, formatRolesFrom } from "./role-names";
+import type { Role } from "./roles";
 import { durationSentence, votingSentences } from "./voting-sentences";
 
 const text = messages<typeof import("../i18n/rules.en.json")>("rules");

@@ -20,15 +20,19 @@ interface Threshold {
  * `chosen` are the rules of a space or a proposal; defaults apply to the rest. With a `system`, the first sentence says
  * how to vote. Routes that use it must load the messages of `rules`.
  */
-export function votingSentences(chosen: Rules, system?: string, scale: WeightScale = {}): string[] {
+export function votingSentences(chosen: Rules, system?: string, ofSpace: WeightScale = {}): string[] {
+  // With one vote each, amounts count votes and not the unit of the space.
+  const scale = chosen.oneMemberOneVote ? { weightDecimals: ofSpace.weightDecimals } : ofSpace;
   const rules = { ...presetOf(chosen, scale), ...chosen };
   const others = delegationSentences(rules.delegation, scale);
   return [
     system && howToVote(system, rules),
     ...(rules.survey ? [text("survey")] : needed(rules, system, scale)),
+    rules.oneMemberOneVote && text("one-vote"),
     rules.inviteesEligible && text("invitees"),
     changes(rules),
     rules.secret ? text("secret") : text(`count.${rules.visibility ?? "PUBLIC_LIVE"}`),
+    Number(rules.leastBallots) > 1 && text("least-ballots", { least: Number(rules.leastBallots) }),
     ...ending(rules.ending, scale),
     // A proposal only mentions delegation if it is forbidden: once its vote is open, it is too late to delegate.
     ...(system === undefined || rules.delegation?.depth === "0" ? others : []),

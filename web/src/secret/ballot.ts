@@ -2,7 +2,7 @@
 import { sha256Hex } from "../audit/sha256";
 import type { Choice } from "../count/model";
 import { BASE, ensure, mod, ofBase, plus, read, timesFew, write } from "./curve";
-import { type Election, type Question, readElection, type SecretVote, sizeOf, ticksOf } from "./election";
+import { type Election, type Question, type SecretVote, sizeOf, ticksOf } from "./election";
 import { Masks } from "./masks";
 import {
   addUp,
@@ -28,15 +28,15 @@ interface Answer {
 }
 
 /** Checks the election, and returns what encrypts a choice for it. */
-export async function prepareEncryption(
+export function prepareEncryption(
   vote: SecretVote,
-  handed: { election: string; credential: string },
-): Promise<(choice: Choice) => Promise<{ encrypted: string; hash: string }>> {
-  const election = await readElection(handed.election, vote);
+  election: Election,
+  credential: string,
+): (choice: Choice) => Promise<{ encrypted: string; hash: string }> {
   const masks = new Masks(election.key);
   void masks.prepare(election.questions.reduce((all, question) => all + masksFor(question), 0));
   return async (choice) => {
-    const encrypted = await encrypt(election, handed.credential, ticksOf(election, vote.rules, choice), masks);
+    const encrypted = await encrypt(election, credential, ticksOf(election, vote.rules, choice), masks);
     return { encrypted, hash: await sha256Hex(encrypted) };
   };
 }

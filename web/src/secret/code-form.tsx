@@ -1,38 +1,77 @@
+import { useEffect, useId, useState } from "preact/hooks";
 import { Problem } from "../api/problem";
 import { Field } from "../components/form/field";
 import { Form } from "../components/form/form";
+import { type DisplayError, useDescribeError } from "../i18n/errors";
 import { messages } from "../i18n/messages";
+import { keep } from "./device-store";
+import { readSheet, type Sheet } from "./sheet";
 
 const text = messages<typeof import("../i18n/secret.en.json")>("secret");
+
+const LONGEST_SHEET = 20_000;
 
 interface Props {
   action: string;
   isRight(code: string): boolean | Promise<boolean>;
-  onCode(code: string): Promise<unknown>;
+  onSheet(sheet: Sheet): Promise<unknown>;
 }
 
-/** Asks for the code on a trustee's recovery sheet. */
-export function CodeForm({ action, isRight, onCode }: Props) {
-  const send = async (typed: unknown) => {
-    const code = String(typed).replace(/[\s-]/g, "");
-    if (!/^[1-9A-HJ-NP-Za-km-z]{22}$/.test(code) || !(await isRight(code))) {
+/** Asks for a trustee's recovery sheet: its code, or the saved file. */
+export function CodeForm({ action, isRight, onSheet }: Props) {
+  const id = useId();
+  const describeError = useDescribeError();
+  const [fileError, setFileError] = useState<string | null>(null);
+  // The QR code opens another tab, which leads back here.
+  useEffect(() => keep("asked-at", location.pathname + location.hash), []);
+  const take = async (typed: string) => {
+    const sheet = readSheet(typed);
+    const isTaken = sheet !== null && (await isRight(sheet.code));
+    if (isTaken) {
+      await onSheet(sheet);
+    }
+    return isTaken;
+  };
+  const send = async (typed: string) => {
+    if (!(await take(typed))) {
       throw new Problem("malformed-request", 400, "", [{ field: "code", rule: "", message: text("code.wrong") }]);
     }
-    await onCode(code);
+  };
+  const read = async (file: File | undefined) => {
+    const isTaken = file === undefined || (await take(await file.slice(0, LONGEST_SHEET).text()));
+    setFileError(isTaken ? null : text("code.file.wrong"));
   };
   return (
-    <Form action={action} onSubmit={({ code }) => send(code)}>
-      <Field
-        name="code"
-        label={text("code")}
-        hint={text("code.hint")}
-        dir="ltr"
-        autocomplete="off"
-        autocapitalize="off"
-        autocorrect="off"
-        spellcheck={false}
-        required
-      />
-    </Form>
+    <>
+      <Form action={action} onSubmit={({ code }) => send(String(code))}>
+        <Field
+          name="code"
+          label={text("code")}
+          hint={text("code.hint")}
+          dir="ltr"
+          autocomplete="off"
+          autocapitalize="off"
+          autocorrect="off"
+          spellcheck={false}
+          required
+        />
+      </Form>
+      <div class="field">
+        <label for={id}>{text("code.file")}</label>
+        <input
+          id={id}
+          type="file"
+          accept=".txt,text/plain"
+          onChange={({ currentTarget }) =>
+            read(currentTarget.files?.[0]).catch((problem: DisplayError) => setFileError(describeError(problem)))
+          }
+        />
+        {fileError && (
+          <p class="error" role="alert">
+            {fileError}
+          </p>
+        )}
+      </div>
+    </>
   );
 }

@@ -11,14 +11,16 @@ function stored(key: string): string[] {
 const inMemory = new Map<string, string[]>();
 
 /** What was kept under a name, the newest first. */
-export const kept = (name: string): string[] => inMemory.get(name) ?? stored(`trustee/${name}`);
+export const kept = (name: string): string[] => [
+  ...new Set([...(inMemory.get(name) ?? []), ...stored(`trustee/${name}`)]),
+];
 
 export function keep(name: string, value: string): void {
   const all = [value, ...kept(name).filter((one) => one !== value)];
-  inMemory.set(name, all);
   try {
     localStorage.setItem(`trustee/${name}`, JSON.stringify(all));
   } catch {
     // It lasts for this visit.
+    inMemory.set(name, all);
   }
 }

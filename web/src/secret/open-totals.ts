@@ -1,32 +1,69 @@
-// A trustee's part of opening a result. It never decrypts what it is merely handed.
+// A trustee's part of opening a result: once, for a vote of the own group that has ended, in the log whose key it knows.
 import { api } from "../api/client";
 import { Archive } from "../audit/verify/archive";
 import type { ShownVote } from "../audit/verify/records";
 import { verifyVote } from "../audit/verify/verify-vote";
-import { ofBase, write } from "./curve";
+import { ensure, ofBase, write } from "./curve";
 import { makeDecryption } from "./decryption";
-import { keep, kept } from "./device-store";
+import type { TrusteeKeys } from "./trustee-code";
 
-/**
- * Checks the log, the electorate, every ballot and its weight, the totals and the trustee's own key. Sends the partial
- * decryption only if all hold, and only for one set of totals of each vote. Returns whether it did.
- */
-export async function openTotals(
+const CLOCK_ERROR = 60_000;
+/** The 14 days in which trustees open a result, and one for a wrong clock. */
+const OPEN_WITHIN = 15 * 86_400_000;
+
+/** Each has a text `refused.<name>`. */
+export type Refusal = "checks" | "log" | "group" | "time" | "few" | "twice";
+
+export type Opening =
+  | { refusal: Refusal }
+  /** The log is signed by another key than the one that the trustee knows. */
+  | { newKey: string }
+  /** The trustee sees the number of ballots before anything is sent. */
+  | { ballots: number; endsAt: string; send(): Promise<void> };
+
+/** Checks the log, the electorate, every ballot and its weight, the totals, and all that the trustee knows. */
+export async function checkOpening(
   vote: Omit<ShownVote, "outcome" | "result">,
-  share: bigint,
+  keys: TrusteeKeys,
+  encryptedShare: string,
   onProgress: (part: number) => void,
-): Promise<boolean> {
+): Promise<Opening> {
   const path = { id: vote.id };
+  const { memory } = keys;
+  const share = await keys.open(encryptedShare);
   const zip = await api.file("/api/v1/proposals/{id}/ballots/export/encrypted-archive", { path });
   const result = JSON.parse(await (await Archive.open(zip)).text("result.json"));
-  const { findings, read } = await verifyVote(zip, { ...vote, outcome: "TALLYING", result }, onProgress);
-  const data = read?.isLogged && findings.wrong.size === 0 ? read.secret : null;
-  const isOwn = data?.groups.some(({ keys }) => keys.some((key) => write(key) === write(ofBase(share))));
-  if (!data || !isOwn || kept(`opened/${vote.id}`).some((hash) => hash !== data.tallyHash)) {
-    return false;
+  // The whole log: anywhere in it, the same vote could stand with more ballots.
+  const { findings, read } = await verifyVote(zip, { ...vote, outcome: "TALLYING", result }, onProgress, Infinity);
+  if (!read?.secret || read.signer === null || findings.wrong.size > 0) {
+    const isOtherLog = (["forked", "stale", "restored"] as const).some((kind) => findings.wrong.has(kind));
+    return { refusal: isOtherLog ? "log" : "checks" };
   }
-  keep(`opened/${vote.id}`, data.tallyHash);
-  const decryption = await makeDecryption(data.election, data.tally, share);
-  await api.put("/api/v1/proposals/{id}/secret/decryption", { path, body: { decryption } });
-  return true;
+  const { signer, isSealed, group } = read;
+  const { trustees, election, tally, tallyHash, counted } = read.secret;
+  const isOwn =
+    trustees && keys.isIn(trustees) && trustees.keys.some((key) => write(key) === write(ofBase(share.secret)));
+  if (!group || !isOwn || (memory.group ?? group) !== group) {
+    return { refusal: "group" };
+  }
+  const since = Date.now() - Date.parse(result.endsAt);
+  if (!(since > -CLOCK_ERROR && since < OPEN_WITHIN)) {
+    return { refusal: "time" };
+  }
+  if (isSealed || memory.hasOpenedOther(vote.id, tallyHash)) {
+    return { refusal: isSealed ? "few" : "twice" };
+  }
+  if ((memory.logKey ?? share.logKey ?? signer) !== signer) {
+    return { newKey: signer };
+  }
+  const send = async () => {
+    // Another tab may have been shown other totals meanwhile.
+    ensure(!memory.hasOpenedOther(vote.id, tallyHash), "other totals of this vote were opened");
+    memory.rememberGroup(group);
+    memory.rememberLogKey(signer);
+    memory.rememberOpened(vote.id, tallyHash);
+    const decryption = await makeDecryption(election, tally, share.secret);
+    await api.put("/api/v1/proposals/{id}/secret/decryption", { path, body: { decryption } });
+  };
+  return { ballots: counted.size, endsAt: result.endsAt, send };
 }

@@ -32,10 +32,11 @@ export function scalar(text: unknown): bigint {
   return BigInt(text);
 }
 
+export const BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+
 /** The last 22 digits of a number in Base58. */
 export function base58(number: bigint): string {
-  const digits = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
-  return Array.from({ length: 22 }, (_, i) => digits[Number((number / 58n ** BigInt(21 - i)) % 58n)]).join("");
+  return Array.from({ length: 22 }, (_, i) => BASE58[Number((number / 58n ** BigInt(21 - i)) % 58n)]).join("");
 }
 
 export function answer(challenge: bigint, nonce: bigint, secret: bigint): Proof {

@@ -1,7 +1,7 @@
 // Checks the public data of an election, election.bel: every key, ballot, sum and decryption.
 import { sha256Hex } from "../audit/sha256";
 import { checkBallot } from "./ballot";
-import { ensure, ofBase, type Point, sumOf, times, write, ZERO } from "./curve";
+import { ensure, ofBase, type Point, times, write, ZERO } from "./curve";
 import { checkDecryption, decrypt, type Totals } from "./decryption";
 import { type Election, readElection, type SecretVote, sizeOf } from "./election";
 import { type ChainEvent, readEvents } from "./events";
@@ -10,7 +10,8 @@ import { checkTrustees, type Group } from "./trustees";
 
 export interface PublicData {
   election: Election;
-  groups: readonly Group[];
+  /** Null if the server alone holds the key. */
+  trustees: Group | null;
   trusteesHash: string;
   /** By the hash of each ballot. */
   counted: Map<string, { credential: string; weight: bigint }>;
@@ -30,8 +31,7 @@ export async function checkPublicData(
   const events = await readEvents(file);
   const setup = events.take("Setup");
   const election = await readElection(setup.named("election"), vote);
-  const groups = await checkTrustees(setup.named("trustees"));
-  ensure(write(sumOf(groups.map(({ key }) => key))) === write(election.key), "the key is not that of the trustees");
+  const groups = await checkTrustees(setup.named("trustees"), election.key);
   const { counted, tally } = await addBallots(election, setup, events.takeAll("Ballot"), onProgress);
   events.take("EndBallots");
   const added = events.take("EncryptedTally");
@@ -49,7 +49,7 @@ export async function checkPublicData(
   ensure(events.isOver(), "an event follows the result");
   return {
     election,
-    groups,
+    trustees: groups[1] ?? null,
     trusteesHash: await sha256Hex(setup.named("trustees")),
     counted,
     tally,

@@ -1,13 +1,16 @@
 // A trustee's code of 22 characters, and the trustee's part in each round of the ceremony.
-import { digest, fromHex, sha256Hex, toHex } from "../audit/sha256";
+import { digest, fromHex, toHex } from "../audit/sha256";
 import { ensure, minus, mod, ofBase, type Point, plus, read, times, write } from "./curve";
 import { base58, hashScalar, type Proof, randomScalar, scalar, sign } from "./proofs";
+import { TrusteeMemory } from "./trustee-memory";
 import {
   agreementOf,
   type Ceremony,
   checkCertificates,
   checkCoefficients,
   from,
+  type Group,
+  groupFingerprint,
   keyContext,
   type Signed,
   seatOf,
@@ -33,28 +36,28 @@ interface Polynomial {
 
 export const newCode = (): string => base58(randomScalar());
 
-/** What trustees compare by phone. It covers who they are to each other. */
-export async function groupFingerprint(certificates: readonly string[]): Promise<string> {
-  const hash = await sha256Hex(certificates.map((one) => JSON.parse(one).message).join("\n"));
-  return hash.slice(0, 32).replace(/.{4}(?=.)/g, "$& ");
-}
-
 export class TrusteeKeys {
   private constructor(
     private readonly signing: bigint,
     private readonly receiving: bigint,
+    readonly memory: TrusteeMemory,
   ) {}
 
   static async of(code: string): Promise<TrusteeKeys> {
-    return new TrusteeKeys(await hashScalar(`sk|${code}`), await hashScalar(`dk|${code}`));
+    return new TrusteeKeys(await hashScalar(`sk|${code}`), await hashScalar(`dk|${code}`), new TrusteeMemory(code));
   }
 
   /** Whether the trustee's certificate is of this code. */
   isOf({ certificates, index }: Place): boolean {
-    return JSON.parse(JSON.parse(certificates[index - 1] ?? "").message).verification === write(ofBase(this.signing));
+    return this.isIn({ certs: certificates.slice(index - 1, index).map((one) => JSON.parse(one)) });
+  }
+
+  isIn({ certs }: Pick<Group, "certs">): boolean {
+    return certs.some(({ message }) => JSON.parse(message).verification === write(ofBase(this.signing)));
   }
 
   async certificate({ size, threshold, index }: Place): Promise<string> {
+    ensure(threshold * 2 > size, "two halves of the group could each open other totals");
     const keys = { verification: write(ofBase(this.signing)), encryption: write(ofBase(this.receiving)) };
     return JSON.stringify(await this.sign(JSON.stringify({ context: seatOf(size, threshold, index), ...keys })));
   }
@@ -76,20 +79,22 @@ export class TrusteeKeys {
     return JSON.stringify(sent);
   }
 
-  /** The share is the sum of the values received. The server keeps it, encrypted. */
-  async share(place: Place): Promise<string> {
+  /** The share is the sum of the values received. The server keeps it, encrypted with the key of the log. */
+  async share(place: Place, logKey: string): Promise<string> {
     const ceremony = await this.ceremonyOf(place);
     let share = 0n;
     for (const [i, { verification }] of ceremony.keys.entries()) {
       const { secrets, coefexps, signature }: Polynomial = JSON.parse(place.polynomials[i] ?? "");
       const coefficients = await checkCoefficients(ceremony, verification, coefexps, signature);
-      const value = await this.receive(verification, secrets[place.index - 1] ?? "", "secret");
+      const value = scalar((await this.receive(verification, secrets[place.index - 1] ?? "")).secret);
       ensure(write(ofBase(value)) === write(valueAt(place.index, coefficients)), "a trustee has sent a wrong secret");
       share = mod(share + value);
     }
     const key = write(ofBase(share));
+    ensure((this.memory.logKey ?? logKey) === logKey, "this code has finished under another key of the log");
+    this.memory.rememberLogKey(logKey);
     return JSON.stringify({
-      private_key: await this.send(ofBase(this.receiving), { decryption_key: String(share) }),
+      private_key: await this.send(ofBase(this.receiving), { log_key: logKey, decryption_key: String(share) }),
       public_key: {
         pok: await sign(share, keyContext(key)),
         public_key: key,
@@ -98,17 +103,23 @@ export class TrusteeKeys {
     });
   }
 
-  /** The secret of the share. Rejects if it is of another code. */
-  open(share: string): Promise<bigint> {
-    return this.receive(ofBase(this.signing), share, "decryption_key");
+  /** The secret of the share, and the key of the log if it was made with one. Rejects if it is of another code. */
+  async open(share: string): Promise<{ secret: bigint; logKey: string | undefined }> {
+    const { decryption_key, log_key } = await this.receive(ofBase(this.signing), share);
+    return { secret: scalar(decryption_key), logKey: log_key };
   }
 
-  private ceremonyOf(place: Place): Promise<Ceremony> {
-    ensure(this.isOf(place), "the certificate is of another code");
-    return checkCertificates(
+  /** A code takes part in one group only, and its device remembers which. */
+  private async ceremonyOf(place: Place): Promise<Ceremony> {
+    ensure(this.isOf(place) && place.certificates.length === place.size, "the certificates are of another group");
+    const ceremony = await checkCertificates(
       place.threshold,
       place.certificates.map((one) => JSON.parse(one)),
     );
+    const group = await groupFingerprint(ceremony.certs);
+    ensure((this.memory.group ?? group) === group, "this code has signed another list of trustees");
+    this.memory.rememberGroup(group);
+    return ceremony;
   }
 
   private async sign(message: string): Promise<Signed> {
@@ -128,12 +139,12 @@ export class TrusteeKeys {
     });
   }
 
-  private async receive(sender: Point, encrypted: string, field: string): Promise<bigint> {
+  private async receive(sender: Point, encrypted: string): Promise<Record<string, string | undefined>> {
     const { alpha, beta, data } = JSON.parse(encrypted);
     const plain = await aes("decrypt", minus(read(beta), times(read(alpha), this.receiving)), alpha, fromHex(data));
     const { recipient, message } = JSON.parse(await from(sender, JSON.parse(new TextDecoder().decode(plain))));
     ensure(recipient === write(ofBase(this.receiving)), "a message is for another trustee");
-    return scalar(JSON.parse(message)[field]);
+    return JSON.parse(message);
   }
 }
 

@@ -1,4 +1,5 @@
 // Checks the public keys of trustees: Belenios 3.3.0, sections 4.5 to 4.7.
+import { sha256Hex } from "../audit/sha256";
 import { ensure, type Point, plus, read, sumOf, times, write } from "./curve";
 import { checkSigned, type Proof } from "./proofs";
 
@@ -25,6 +26,14 @@ export interface Group {
   threshold: number;
   keys: readonly Point[];
   key: Point;
+  /** None for the server. */
+  certs: readonly Signed[];
+  fingerprint: string;
+}
+
+/** The characters that trustees read to each other. */
+export async function groupFingerprint(certs: readonly Signed[]): Promise<string> {
+  return (await sha256Hex(certs.map(({ message }) => message).join("\n"))).slice(0, 32);
 }
 
 export const signedContext = (message: string): string => `sigmsg|${message}|`;
@@ -83,13 +92,23 @@ export function valueAt(index: number, coefficients: readonly Point[]): Point {
   return coefficients.reduceRight((value, coefficient) => plus(times(value, BigInt(index)), coefficient));
 }
 
-export async function checkTrustees(text: string): Promise<Group[]> {
-  const groups: Group[] = [];
-  for (const [kind, value] of JSON.parse(text)) {
-    ensure(kind === "Single" || kind === "Pedersen", "a trustee of an unknown kind");
-    const key = kind === "Single" ? await checkKey(value) : null;
-    groups.push(key ? { threshold: 1, keys: [key], key } : await checkGroup(value));
-  }
+/**
+ * The server, and then the trustees of the space if it has any. Belenios allows any list, but further groups, or a key
+ * that is listed twice, could cancel the key of the true trustees.
+ */
+export async function checkTrustees(text: string, electionKey: Point): Promise<Group[]> {
+  const list: [string, ProvenKey & Parameters][] = JSON.parse(text);
+  const [server, ofSpace] = list;
+  const kinds = list.map(([kind]) => kind).join();
+  ensure(server !== undefined && (kinds === "Single" || kinds === "Single,Pedersen"), "other groups hold the key");
+  const key = await checkKey(server[1]);
+  const groups = [
+    { threshold: 1, keys: [key], key, certs: [], fingerprint: "" },
+    ...(ofSpace ? [await checkGroup(ofSpace[1])] : []),
+  ];
+  const all = groups.flatMap(({ keys }) => keys.map(write));
+  ensure(new Set(all).size === all.length, "a key is listed twice");
+  ensure(write(sumOf(groups.map((group) => group.key))) === write(electionKey), "the key is not that of the trustees");
   return groups;
 }
 
@@ -123,5 +142,11 @@ async function checkGroup({ threshold, certs, coefexps, signatures, verification
     );
     return checkKey(proven);
   });
-  return { threshold, keys: await Promise.all(keys), key: sumOf(polynomials.map((one) => valueAt(0, one))) };
+  return {
+    threshold,
+    certs,
+    fingerprint: await groupFingerprint(certs),
+    keys: await Promise.all(keys),
+    key: sumOf(polynomials.map((one) => valueAt(0, one))),
+  };
 }

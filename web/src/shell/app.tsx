@@ -79,6 +79,7 @@ function Footer() {
             {text(page)}
           </a>
         ))}
+        <a href="/verify">{text("verify")}</a>
         <a href="/docs">{text("api")}</a>
         <a href="/status">{text("health")}</a>
       </nav>

@@ -1,5 +1,8 @@
 // Browser tests of the record of a vote, and of the verdicts on the page that checks it.
-import { readFile } from "node:fs/promises";
+import { mkdtemp, readFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
 import { expectAccessible, journey } from "./harness";
 
@@ -33,8 +36,10 @@ it("finds a signed receipt of a running vote in the log, and refuses a forged or
   const vote = proposals.find(({ id, state }) => state === "ACTIVE" && mine.has(id));
   const page = await open(`/p/${vote?.id}`, { as: "ada" });
   await page.getByText("What the receipt is for").click();
-  const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Save with the platform")]);
+  const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Save the receipt")]);
   const signed = JSON.parse(await readFile(await download.path(), "utf8"));
+  expect(signed.keyFingerprint).toBe(log.fingerprint);
+  await page.getByText(log.fingerprint).waitFor();
   await page.getByRole("link", { name: "Check the receipt" }).click();
   const check = (file) =>
     page
@@ -56,6 +61,36 @@ it("finds a signed receipt of a running vote in the log, and refuses a forged or
   mine.set(vote.id, { ...mine.get(vote.id), receipt: undefined, revision: signed.receipt.revision + 1 });
   await check(signed);
   await page.getByText("A later vote in your name has replaced this one.").waitFor();
+});
+
+it("checks an archive from the disk without an account, and also offline with the key's fingerprint", async () => {
+  const { proposals, log } = mock().data;
+  const page = await open(`/p/${proposals.find(({ title }) => title.startsWith("Plant forty trees"))?.id}/check`);
+  const download = async (role, name) => {
+    const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole(role, { name }).click()]);
+    const path = join(await mkdtemp(join(tmpdir(), "check-")), file.suggestedFilename());
+    await file.saveAs(path);
+    return path;
+  };
+  const archive = await download("button", "Download the archive");
+  await page.getByRole("main").getByRole("link", { name: "Check an archive" }).click();
+
+  await page.getByLabel("The archive of the vote").setInputFiles(archive);
+  await page.getByText("Verified: the result follows").waitFor();
+  await page.getByRole("heading", { name: /^Plant forty trees/ }).waitFor();
+  await expectAccessible(page);
+
+  const verifier = await download("link", "This page, for use offline");
+  await page.context().setOffline(true);
+  await page.goto(pathToFileURL(verifier).href);
+  await page.getByLabel("The archive of the vote").setInputFiles(archive);
+  await page.getByText("Unconfirmed: the archive agrees with itself").waitFor();
+  await page.getByLabel("Fingerprint of the platform’s key").fill("0".repeat(32));
+  await press(page, "Compare the key");
+  await page.getByText("The archive is not signed by the key with this fingerprint.").waitFor();
+  await page.getByLabel("Fingerprint of the platform’s key").fill(log.fingerprint.toUpperCase());
+  await press(page, "Compare the key");
+  await page.getByText("Verified: the platform has signed this vote").waitFor();
 });
 
 it("lists who could vote below the result", async () => {

@@ -22,23 +22,44 @@ export function electorateOf(ballots, eligible) {
   );
 }
 
-/** Tests change the mock's votes at will, so each archive logs its vote anew, between entries of another. */
+/** The record that stands before a ballot in the log. */
+export function labelOf({ ballotHash, proposalId, revision, nonce, voterId }) {
+  const salt = hash(`label ${nonce}`).slice(0, 32);
+  return canonicalJson({ ballotHash, kind: "BALLOT", proposalId, revision: String(revision), salt, voterId });
+}
+
+/** Tests change the mock's votes at will, so an archive logs its vote anew if it has changed, between entries of another. */
 export function archiveOf(log, proposal, { result, resultHash, outcome }, ballots) {
   const { id: proposalId, spaceId, title, body, choices, rules, rulesHash, startsAt, endsAt } = proposal;
-  const records = [
-    { kind: "PUBLISHED", spaceId, title, bodyHash: hash(body), choices, rulesHash, startsAt, endsAt },
-    { kind: "ELECTORATE", merkleRoot: result.electorateRoot },
+  const scale = { weightDecimals: String(proposal.weightDecimals ?? 0), weightUnit: proposal.weightUnit ?? null };
+  const steps = [
+    { kind: "PUBLISHED", logFormat: "2", spaceId, title, bodyHash: hash(body), choices, rulesHash, startsAt, endsAt },
+    { kind: "ELECTORATE", merkleRoot: result.electorateRoot, invitees: "0", ...scale },
     { kind: "RESULT", resultHash },
   ].map((record) => canonicalJson({ ...record, proposalId }));
-  const cast = ballots.flatMap(({ revision, ballotHash }) => [
-    ...Array.from({ length: revision - 1 }, (_, n) => hash(`${ballotHash} ${n}`)),
-    ballotHash,
+  const cast = ballots.flatMap(({ receipt }) => [
+    ...Array.from({ length: receipt.revision - 1 }, (_, n) => ({
+      ...receipt,
+      revision: n + 1,
+      ballotHash: hash(`${receipt.ballotHash} ${n}`),
+    })),
+    receipt,
   ]);
-  const hashes = [hash(records[0]), hash(records[1]), ...cast, hash(records[2])];
-  const positions = hashes.map((one, n) => {
-    log.add(idOf("another vote"), hash(`${log.entries.length} ${n}`));
-    return log.add(proposalId, one);
-  });
+  const records = [...steps, ...cast.map(labelOf)];
+  const hashes = [
+    hash(steps[0]),
+    hash(steps[1]),
+    ...cast.flatMap((one) => [hash(labelOf(one)), one.ballotHash]),
+    hash(steps[2]),
+  ];
+  if (log.hashesOf(proposalId).join() !== hashes.join()) {
+    log.forget(proposalId);
+    for (const one of hashes) {
+      log.add(idOf("another vote"), hash(String(log.entries.length)));
+      log.add(proposalId, one);
+    }
+  }
+  const positions = hashes.map((one) => log.entries.findIndex((entry) => entry.startsWith(one)));
   return zip({
     "vote.json": JSON.stringify({ format: 1, title, body, choices, rules, outcome }),
     "result.json": canonicalJson(result),

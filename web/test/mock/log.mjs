@@ -23,15 +23,24 @@ export function createLog() {
   const signature = (name, text) =>
     Buffer.concat([idOf(name), sign(null, Buffer.from(text), privateKey)]).toString("base64");
   const entryOf = (id, hash) => `${hash}${sha256(id, Buffer.from(hash, "hex")).toString("hex", 0, 16)}`;
+  const isOf = (id, entry) => entry === entryOf(id, entry.slice(0, 64));
   const leaves = () => log.entries.map((entry) => leafOf(Buffer.from(entry, "hex")));
 
   const log = {
     /** In hexadecimal. Tests rewrite the log here. */
     entries: [],
     keys: [keyOf(ORIGIN), keyOf(RECEIPTS)],
+    fingerprint: sha256(typed.subarray(1))
+      .toString("hex", 0, 16)
+      .replace(/.{4}(?=.)/g, "$&-"),
     signReceipt: (receipt) => signature(RECEIPTS, `${receipt}\n`),
     /** Returns the position of the new entry. */
     add: (id, hash) => log.entries.push(entryOf(id, hash)) - 1,
+    hashesOf: (id) => log.entries.filter((entry) => isOf(id, entry)).map((entry) => entry.slice(0, 64)),
+    /** Rewrites the log without the entries of a vote. */
+    forget(id) {
+      log.entries = log.entries.filter((entry) => !isOf(id, entry));
+    },
     checkpoint() {
       const text = `${ORIGIN}\n${log.entries.length}\n${rootOf(leaves()).toString("base64")}\n`;
       return `${text}\n— ${ORIGIN} ${signature(ORIGIN, text)}\n`;

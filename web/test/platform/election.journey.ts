@@ -1,8 +1,10 @@
 // Elects a board in secret, with trustees, from the mails to the minutes. With ARCHIVES=../contracts/archives it records
 // the archive that BeleniosPeerIT hands to belenios-tool.
 import { readFile } from "node:fs/promises";
+import jsQR from "jsqr";
+import { PNG } from "pngjs";
 import { expect, it, vi } from "vitest";
-import { expectAccessible, journeyOnPlatform, PASSWORD } from "../journeys/harness";
+import { expectAccessible, journeyOnPlatform } from "../journeys/harness";
 import { createSpace, mailTo, PHONE, Phone, registerUser } from "./mailbox";
 
 const { open } = journeyOnPlatform();
@@ -13,15 +15,21 @@ const VOTING_MILLIS = 80_000;
 
 const phoneOf = async (person) => new Phone(await open(person ? "/" : "about:blank", { as: person?.handle, ...PHONE }));
 
-/** Returns the code on the recovery sheet. */
 async function becomeTrustee(phone, person) {
   await phone.follow(await mailTo(person.email, "You are asked to be a trustee"), "Go to the trustees");
   const code = await phone.page.locator(".trustee-code").textContent();
   await phone.tap("button", "I have kept it");
-  await phone.fill("Your code", code);
+  await phone.fill("Your code", code.toLowerCase());
   await phone.tap("button", "Begin");
-  await phone.sees("This device has your code.");
-  return code;
+  await phone.sees("Leave this page open.");
+}
+
+/** The link in the QR code of the printed sheet. */
+async function scanSheet({ page }) {
+  await page.getByText(/^My recovery sheet/).tap();
+  await page.locator(".qr-code path").waitFor();
+  const { data, width, height } = PNG.sync.read(await page.locator(".qr-code").screenshot());
+  return jsQR(new Uint8ClampedArray(data), width, height).data;
 }
 
 async function writeElection(phone, space) {
@@ -46,8 +54,15 @@ async function writeElection(phone, space) {
   await phone.tap("button", /^Next/);
   await phone.sees(/2 of the 3 must open the result/);
   await phone.sees("Every member of the space can see who has voted, but not how.");
-  await phone.sees(/Few people can vote/);
+  expect(await phone.page.getByLabel("Ballots needed before anything is decrypted").inputValue()).toBe("3");
+  expect(await phone.page.getByRole("checkbox", { name: /^One member, one vote/ }).isChecked()).toBe(true);
+  await expectAccessible(phone.page);
+  const saved = phone.page.waitForResponse(
+    (answer) => answer.request().method() === "PATCH" && answer.request().postData().includes("oneMemberOneVote"),
+  );
+  await phone.tap("checkbox", /^One member, one vote/);
   await phone.sees(/Members have different weights/);
+  await saved;
   return /write\/([\w-]+)/.exec(phone.page.url())[1];
 }
 
@@ -76,13 +91,34 @@ it("elects three of five", async () => {
   await admin.page.goto(`/s/${space.slug}`);
   await admin.tap("link", "Settings");
   await admin.tap("link", /^Trustees/);
-  for (const name of ["Olga", "Petra", "Ravi"]) {
+  for (const name of ["Olga", "Petra", "Sara"]) {
     await admin.tap("checkbox", new RegExp(`^${name}`));
   }
   await admin.tap("button", "Ask them to be trustees");
-  const codes = await Promise.all(trustees.map((phone, i) => becomeTrustee(phone, people[i])));
-  const digits = await Promise.all(trustees.map(({ page }) => page.getByText(/^(\w{4} ){7}\w{4}$/).textContent()));
-  expect(new Set(digits).size).toBe(1);
+  await Promise.all(trustees.slice(0, 2).map((phone, i) => becomeTrustee(phone, people[i])));
+  // Sara does not come.
+  const absent = admin.page.getByRole("listitem").filter({ hasText: "Sara" });
+  await absent.getByRole("button", { name: "Remind" }).tap();
+  await admin.sees("The reminder is on its way.");
+  await absent.getByRole("button", { name: "Replace" }).tap();
+  await admin.tap("radio", /^Ravi/);
+  await admin.tap("button", "Ask this member instead");
+  await becomeTrustee(trustees[2], ravi);
+  await Promise.all(trustees.map((phone) => phone.sees("This device has your code.")));
+  const digits = await Promise.all(trustees.map(({ page }) => page.locator(".trustee-code").allTextContents()));
+  expect(new Set(digits.map(String)).size).toBe(1);
+  const sheet = await scanSheet(trustees[2]);
+  // A platform that reports other numbers than the trustees have signed.
+  await trustees[0].page.context().route(
+    "**/api/v1/spaces/*/trustees",
+    async (route) => {
+      const json = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...json, ready: { ...json.ready, threshold: 3 } } });
+    },
+    { times: 1 },
+  );
+  await trustees[0].page.reload();
+  await trustees[0].sees("The platform shows another group");
 
   const id = await writeElection(admin, space);
   // The form offers no vote that is as short as a test.
@@ -94,7 +130,8 @@ it("elects three of five", async () => {
   voter.page.context().on("request", (request) => request.url().includes("/ballot") && sent.push(request));
   await voter.follow(await mailTo(sara.email, "Vote now"), "Vote now");
   await voter.sees("I have kept the books for six years.");
-  await voter.sees(/2 of 3 trustees open the result/);
+  await voter.sees(/needs 2 of 3 trustees/);
+  await voter.sees(digits[0][0]);
   await vote(voter, ["Amara Diallo", "Chen Wei", "Emil Novak"]);
   expect([voter.taps, voter.fields], "the mail, three ticks and the button").toEqual([5, 0]);
   await voter.sees("Dana Levi");
@@ -105,13 +142,19 @@ it("elects three of five", async () => {
   );
 
   const [, undecided, blank] = trustees;
+  // No ballot leaves before its voter could see who holds the key.
+  await blank.page.context().route("**/ballot/credential", (route) => route.fulfill({ status: 400 }), { times: 1 });
   await Promise.all([undecided, blank].map(({ page }) => page.goto(`/p/${id}#vote`)));
+  await blank.tap("button", "Cast a blank ballot");
+  await blank.sees("Your choice is not sent yet.");
+  await blank.sees(/needs 2 of 3 trustees/);
   await vote(blank, [], "Cast a blank ballot");
   await vote(undecided, ["Dana Levi"]);
   await undecided.tap("button", "Change my vote");
   await vote(undecided, ["Bruno Costa", "Chen Wei"], "Replace my vote");
 
   await undecided.follow(await mailTo(petra.email, "Open the result"), "Open the result");
+  await undecided.sees(/Ballots in the public log: 3\./);
   await undecided.tap("button", "Open the result");
   await undecided.sees("Trustees who have opened it: 1. Needed: 2.");
   await undecided.sees("Dana Levi");
@@ -119,12 +162,23 @@ it("elects three of five", async () => {
 
   const newPhone = await phoneOf();
   await newPhone.follow(await mailTo(ravi.email, "Open the result"), "Open the result");
-  await newPhone.tap("link", /^Sign in/);
+  await newPhone.tap("link", "Sign in to open the result");
   await newPhone.fill("E-mail address", ravi.email);
-  await newPhone.fill("Password", PASSWORD);
+  await newPhone.tap("button", "Send me a link by mail");
+  await newPhone.fill(
+    "Code from the mail",
+    /\d{4} \d{4}/.exec((await mailTo(ravi.email, "Your link to sign in")).text)[0],
+  );
   await newPhone.tap("button", "Sign in");
-  await newPhone.tap("button", "Open the result");
-  await newPhone.fill("Your code", codes[2]);
+  await newPhone.sees(/Scan the QR code on your recovery sheet/);
+  await newPhone.page.goto(sheet);
+  await newPhone.fill(/^The first four characters/, "ZZZZ");
+  await newPhone.tap("button", "Use this code");
+  await newPhone.sees(/This link has another code/);
+  expect(await newPhone.page.evaluate(() => localStorage.getItem("trustee/codes/guest"))).toBeNull();
+  await newPhone.fill(/^The first four characters/, sheet.split("#")[1].slice(0, 4).toLowerCase());
+  await newPhone.tap("button", "Use this code");
+  await newPhone.tap("link", "Continue");
   await newPhone.tap("button", "Open the result");
   await newPhone.sees(/Elected: Chen Wei, Amara Diallo,? and Emil Novak/);
 
@@ -134,10 +188,26 @@ it("elects three of five", async () => {
   const minutes = await download(admin, "Minutes as PDF");
   expect(await readFile(await minutes.path(), "latin1")).toMatch(/^%PDF/);
   expect((await wording).postData()).toMatch(/"Result opened by","(Petra[^"]* and Ravi|Ravi[^"]* and Petra)/);
+  expect((await wording).postData()).toContain(digits[0][1]);
   await admin.tap("link", /^Check the result/);
   await admin.tap("button", "Count all votes");
   await admin.sees("Verified: the result follows from the votes in the public log.");
   if (process.env.ARCHIVES) {
     await (await download(admin, "Download the archive")).saveAs(`${process.env.ARCHIVES}/secret-in-browser.zip`);
   }
+
+  await admin.tap("button", "Make a link");
+  const auditor = await phoneOf();
+  await auditor.page.goto(await admin.page.locator("code.secret").textContent());
+  await auditor.sees("Verified: the result follows from the votes in the public log.");
+  await auditor.sees(/Elected: Chen Wei/);
+  await expectAccessible(auditor.page);
+  const jar = await auditor.page.request.get(
+    await auditor.page.getByRole("link", { name: /for Java/ }).getAttribute("href"),
+  );
+  expect((await jar.body()).includes("com/rechain/dao/tally/verify/VerifyMain.class")).toBe(true);
+  await admin.tap("button", "End the link");
+  await admin.sees("The link no longer works.");
+  await auditor.page.reload();
+  await auditor.sees(/This link has ended/);
 });

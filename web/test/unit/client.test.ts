@@ -40,6 +40,14 @@ beforeEach(() => {
   return () => vi.restoreAllMocks();
 });
 
+it("refuses another proposal than the one in the address", async () => {
+  answers = [json(200, { id: "ab" }), json(200, { id: "cd" })];
+  const load = () => api.get("/api/v1/proposals/{id}", { path: { id: "AB" } });
+
+  expect((await load()).data.id).toBe("ab");
+  await expect(load()).rejects.toThrow("another proposal");
+});
+
 it("fills in the path and leaves out filters without a value", async () => {
   answers = [json(200, { items: [] }, { ETag: '"1"' })];
 

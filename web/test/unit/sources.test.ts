@@ -97,7 +97,7 @@ it.each(parts)("$part has its messages when $user shows it", ({ user, part, mess
 
 it("leads from every link to a page", () => {
   /** Pages of the server, places on the same page, and other sites. */
-  const others = /^(#|\/docs|\w+:|\$\{)/;
+  const others = /^(#|\/docs|\/downloads\/|\w+:|\$\{)/;
   const isSame = (link: string[], path: string[]) =>
     link.length === path.length &&
     link.every((part, i) => part === path[i] || part === "*" || path[i]?.startsWith(":"));

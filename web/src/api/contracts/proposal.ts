@@ -1133,8 +1133,12 @@ export interface components {
             finalMinutes?: string;
             /** @description Whether people with an open personal invitation at the start count as eligible. They can vote once they accept. */
             inviteesEligible?: boolean;
+            /** @description The number of secret ballots below which nothing is decrypted, from 1 to 100,000; 1 if it is missing. */
+            leastBallots?: string;
             method?: components["schemas"]["Method"];
             minimumApproval?: components["schemas"]["SupportRule"];
+            /** @description Whether each voter has one vote, whatever weight the space gives them. Amounts in the rules then count votes. */
+            oneMemberOneVote?: boolean;
             /**
              * @description The preset that the other values come from. Frozen rules contain the values themselves.
              * @enum {string}

@@ -2147,6 +2147,8 @@ export interface components {
              * @example 1
              */
             voters: number;
+            /** @description Whether the weights above 0 are not all the same */
+            weightsDiffer: boolean;
         };
         FinishSignInRequest: {
             /** @description From the address that you came back to */

@@ -1,6 +1,28 @@
 // Generated from contracts/openapi/voting-service.yaml by `npm run types`. Do not edit.
 
 export interface paths {
+    "/api/v1/proposals/{id}/auditor-link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether a vote has a link for an auditor */
+        get: operations["auditorLink"];
+        put?: never;
+        /**
+         * Makes a link that reads the archive of this vote without an account
+         * @description It lasts 90 days, and ends the link that the vote had before.
+         */
+        post: operations["makeAuditorLink"];
+        /** Ends the auditor's link of a vote */
+        delete: operations["endAuditorLink"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/proposals/{id}/ballot": {
         parameters: {
             query?: never;
@@ -354,6 +376,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/proposals/{id}/secret/reminders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Asks a trustee again to open the result */
+        post: operations["remindOfResult"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/proposals/{id}/secret/share": {
         parameters: {
             query?: never;
@@ -463,6 +502,23 @@ export interface paths {
         /** Sends my message of the present round */
         put: operations["sendCeremonyMessage"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/spaces/{spaceId}/trustees/{groupId}/reminders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Asks a trustee again to take part in the ceremony */
+        post: operations["remindOfCeremony"];
         delete?: never;
         options?: never;
         head?: never;
@@ -686,11 +742,23 @@ export interface components {
          *     ]
          */
         ApprovedOptions: number[];
+        AuditorLink: {
+            /** @description Null if the vote has no link */
+            expiresAt: components["schemas"]["Instant"] | null;
+            /** @description The link without the platform's address; only in the answer that makes it */
+            path: string | null;
+        };
         BallotCredential: {
             /** @description Signs my ballot */
             credential: string;
             /** @description The election of Belenios 3.3.0, byte for byte */
             election: string;
+            /** @description The record PUBLISHED, byte for byte. Encrypt only if it has the text and the options that the voter sees, and is in the log */
+            published: string;
+            /** @description The record SECRET_SETUP, byte for byte. Encrypt only if it names this election and is in the log */
+            setup: string;
+            /** @description All who hold the key, as Belenios lists them, byte for byte */
+            trustees: string;
         };
         BallotPreview: {
             choice: components["schemas"]["Choice"];
@@ -898,6 +966,8 @@ export interface components {
             /** @description The weight that it had when it was cast; more than weight if delegators have voted since */
             castWeight: components["schemas"]["WholeNumber"];
             choice: components["schemas"]["Choice"];
+            /** @description The fingerprint of the log's key; null for a ballot from before the log */
+            keyFingerprint: string | null;
             proposalId: components["schemas"]["UUID"];
             reason: string | null;
             receipt: components["schemas"]["Receipt"];
@@ -1120,7 +1190,7 @@ export interface components {
         /** @description What decided the vote, and the options that its sentence names */
         ReasonStep: {
             /** @enum {string} */
-            code: "DRAWN" | "SURVEY" | "QUORUM_MISSED" | "OBJECTION_REACHED" | "OBJECTION_MISSED" | "VETO_REACHED" | "LEVEL" | "LEVEL_DEFEATED" | "NO_SUPPORT" | "APPROVAL_REACHED" | "APPROVAL_MISSED" | "MINIMUM_APPROVAL_MISSED" | "DEFAULT_OPTION_AHEAD" | "AHEAD" | "SEATS_WON" | "SEATS_OPEN" | "BUDGET_GRANTED" | "BUDGET_UNUSED";
+            code: "DRAWN" | "SURVEY" | "QUORUM_MISSED" | "OBJECTION_REACHED" | "OBJECTION_MISSED" | "VETO_REACHED" | "LEVEL" | "LEVEL_DEFEATED" | "NO_SUPPORT" | "APPROVAL_REACHED" | "APPROVAL_MISSED" | "MINIMUM_APPROVAL_MISSED" | "DEFAULT_OPTION_AHEAD" | "AHEAD" | "SEATS_WON" | "SEATS_OPEN" | "BUDGET_GRANTED" | "BUDGET_UNUSED" | "SEALED";
             options: components["schemas"]["NamedOption"][];
             text: string;
         };
@@ -1246,6 +1316,11 @@ export interface components {
                 label: string;
                 score: components["schemas"]["DecimalNumber"];
             }[];
+            /**
+             * @description Why the totals of a secret vote were never decrypted. All scores are then 0, and the quorum counts all weight that was cast
+             * @enum {string}
+             */
+            sealed?: "QUORUM" | "FEW_BALLOTS";
             /** Format: uuid */
             spaceId: string;
             /** @description budget: the options in the order in which they were offered it */
@@ -1407,6 +1482,9 @@ export interface components {
             /** @description By their seats */
             trustees: components["schemas"]["Trustee"][];
         };
+        TrusteeReminder: {
+            userId: components["schemas"]["UUID"];
+        };
         Trustees: {
             /** @description Those whose ceremony is not over */
             forming: components["schemas"]["TrusteeGroup"] | null;
@@ -1420,7 +1498,7 @@ export interface components {
         TrusteesRequest: {
             /**
              * Format: int32
-             * @description How many of them must open a result
+             * @description How many of them must open a result; more than half
              */
             threshold: number;
             /** @description Members of the space */
@@ -1518,6 +1596,72 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    auditorLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The link as it is now */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditorLink"];
+                };
+            };
+        };
+    };
+    makeAuditorLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The link as it is now */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditorLink"];
+                };
+            };
+        };
+    };
+    endAuditorLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The link as it is now */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditorLink"];
+                };
+            };
+        };
+    };
     myBallot: {
         parameters: {
             query?: never;
@@ -1560,6 +1704,8 @@ export interface operations {
             /** @description The receipt of a ballot that replaced another one, or was already stored */
             200: {
                 headers: {
+                    /** @description The fingerprint of the log's key; keep it with the receipt */
+                    "Key-Fingerprint"?: string;
                     /** @description The signature of the receipt, by a key of /log/keys */
                     "Receipt-Signature"?: string;
                     [name: string]: unknown;
@@ -1571,6 +1717,8 @@ export interface operations {
             /** @description The receipt of a first ballot */
             201: {
                 headers: {
+                    /** @description The fingerprint of the log's key; keep it with the receipt */
+                    "Key-Fingerprint"?: string;
                     /** @description The signature of the receipt, by a key of /log/keys */
                     "Receipt-Signature"?: string;
                     [name: string]: unknown;
@@ -1721,7 +1869,10 @@ export interface operations {
                 /** @description The size of an earlier checkpoint. The archive then proves that the log continues it. */
                 since?: number;
             };
-            header?: never;
+            header?: {
+                /** @description What follows the # in an auditor's link. It takes the place of a sign-in. */
+                "Auditor-Link"?: string;
+            };
             path: {
                 id: components["schemas"]["UUID"];
             };
@@ -2006,6 +2157,30 @@ export interface operations {
             };
         };
     };
+    remindOfResult: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TrusteeReminder"];
+            };
+        };
+        responses: {
+            /** @description The trustee is told */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
     myShare: {
         parameters: {
             query?: never;
@@ -2167,6 +2342,33 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["CeremonyRequest"];
+            };
+        };
+        responses: {
+            /** @description The trustees */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Trustees"];
+                };
+            };
+        };
+    };
+    remindOfCeremony: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                groupId: components["schemas"]["UUID"];
+                spaceId: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TrusteeReminder"];
             };
         };
         responses: {

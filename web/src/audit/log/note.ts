@@ -1,4 +1,7 @@
 // Signed notes and checkpoints of the public log: docs/formats/log.md.
+import { sha256Hex } from "../sha256";
+
+type Bytes = Uint8Array<ArrayBuffer>;
 
 /** A checkpoint, with the signed note that it was read from. */
 export interface Checkpoint {
@@ -26,43 +29,56 @@ export function parseCheckpoint(note: string): Checkpoint {
   return { origin, size: Number(size), root, note };
 }
 
-/** Whether one of the keys that are named like its origin has signed it; null if this browser cannot tell. */
-export function isCheckpointSigned({ origin, note }: Checkpoint, keys: readonly string[]): Promise<boolean | null> {
+/** The fingerprint of the key that is named like its origin and has signed it; null if none of `keys` has. */
+export async function signerOf({ origin, note }: Checkpoint, keys: readonly string[]): Promise<string | null> {
   const end = note.lastIndexOf("\n\n");
   const start = `— ${origin} `;
   const lines = note.slice(end + 2).split("\n");
   const signatures = lines.filter((line) => line.startsWith(start)).map((line) => line.slice(start.length));
-  return isSigned(note.slice(0, end + 1), origin, signatures, keys);
+  const key = await findSigner(note.slice(0, end + 1), origin, signatures, keys);
+  return key && (await sha256Hex(key)).slice(0, 32);
 }
 
-/** The same for the text of a receipt. */
-export function isReceiptSigned(receipt: string, signature: string, keys: readonly string[]): Promise<boolean | null> {
-  return isSigned(`${receipt}\n`, "rechain-dao/receipts", [signature], keys);
+export async function isReceiptSigned(receipt: string, signature: string, keys: readonly string[]): Promise<boolean> {
+  return (await findSigner(`${receipt}\n`, "rechain-dao/receipts", [signature], keys)) !== null;
 }
 
-async function isSigned(
+/** A fingerprint in groups of four, as people compare it. */
+export const formatFingerprint = (digits: string): string => digits.replace(/.{4}(?=.)/g, "$&-");
+
+/** Reads a fingerprint as people type it; null if it is none. */
+export function parseFingerprint(typed: string): string | null {
+  const digits = typed.replace(/[\s-]/g, "").toLowerCase();
+  return /^[0-9a-f]{32}$/.test(digits) ? digits : null;
+}
+
+async function findSigner(
   text: string,
   name: string,
   signatures: readonly string[],
   keys: readonly string[],
-): Promise<boolean | null> {
+): Promise<Bytes | null> {
   // A key is its name, eight digits of its id, and a byte for its type before the key itself.
   for (const key of keys.filter((one) => one.startsWith(`${name}+`))) {
     for (const signature of signatures) {
       try {
         const bytes = fromBase64(key.slice(name.length + 10)).slice(1);
-        // compat api.Crypto.subtle: the page that checks results asks canHash() first.
-        const { subtle } = crypto;
-        const imported = await subtle.importKey("raw", bytes, "Ed25519", false, ["verify"]);
-        if (await subtle.verify("Ed25519", imported, fromBase64(signature).slice(4), new TextEncoder().encode(text))) {
-          return true;
+        if (await verifies(bytes, fromBase64(signature).slice(4), new TextEncoder().encode(text))) {
+          return bytes;
         }
-      } catch (failure) {
-        if ((failure as Error).name === "NotSupportedError") {
-          return null;
-        }
+      } catch {
+        // A key or signature of another form has signed nothing.
       }
     }
   }
-  return false;
+  return null;
+}
+
+async function verifies(key: Bytes, signature: Bytes, message: Bytes): Promise<boolean> {
+  // compat api.Crypto.subtle: the page that checks results asks canHash() first.
+  const { subtle } = crypto;
+  const imported = await subtle.importKey("raw", key, "Ed25519", false, ["verify"]).catch(() => null);
+  return imported
+    ? subtle.verify("Ed25519", imported, signature, message)
+    : (await import("./ed25519")).verifyEd25519(key, signature, message);
 }

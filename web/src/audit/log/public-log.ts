@@ -1,6 +1,7 @@
 // Reads the public log. Nothing in it is trusted until it fits a signed checkpoint.
 import { networkProblem, readProblem } from "../../api/problem";
 import type { Hash } from "../sha256";
+import { type Checkpoint, parseCheckpoint, signerOf } from "./note";
 import { ENTRY_LENGTH, rootOf } from "./tree";
 
 const WIDTH = 256;
@@ -19,6 +20,15 @@ export async function fetchLog(path: string): Promise<Response> {
 export async function fetchKeys(): Promise<string[]> {
   const { checkpoints, receipts } = await (await fetchLog("keys")).json();
   return [...checkpoints, ...receipts].map(({ key }: { key: string }) => key);
+}
+
+export async function fetchCheckpoint(): Promise<Checkpoint> {
+  return parseCheckpoint(await (await fetchLog("checkpoint")).text());
+}
+
+/** The fingerprint of the key that signs the log now; null if no published key does. */
+export async function fetchLogKey(checkpoint?: Checkpoint): Promise<string | null> {
+  return signerOf(checkpoint ?? (await fetchCheckpoint()), await fetchKeys());
 }
 
 /** The tiles of the log at one size. Keeps the last one, because they are read in order. */

@@ -7,6 +7,8 @@ import { rootOf } from "./tree";
 
 const NAME = "log-checkpoint";
 
+export type LogFault = "forked" | "stale" | "restored";
+
 export function rememberedNote(): string | null {
   return localStorage.getItem(NAME);
 }
@@ -19,17 +21,25 @@ export function forgetCheckpoint(): void {
  * Compares a signed checkpoint with the remembered one, and remembers the later of the two if it continues the other.
  * Otherwise the remembered one stays, as evidence.
  */
-export async function continueLog(shown: Checkpoint): Promise<"forked" | "stale" | "restored" | null> {
+export async function continueLog(shown: Checkpoint): Promise<LogFault | null> {
   const known = parseCheckpoint(rememberedNote() ?? shown.note);
-  const [earlier, later] = known.size <= shown.size ? [known, shown] : [shown, known];
+  const fault = await compareCheckpoints(known, shown);
+  if (fault === null) {
+    localStorage.setItem(NAME, (known.size <= shown.size ? shown : known).note);
+  }
+  return fault;
+}
+
+/** Null if the platform's tiles show that the later of the two begins with the earlier. */
+export async function compareCheckpoints(one: Checkpoint, other: Checkpoint): Promise<LogFault | null> {
+  const [earlier, later] = one.size <= other.size ? [one, other] : [other, one];
   const isContinued = await continues(later, earlier).catch((problem: Problem) =>
     problem.status === 404 ? null : Promise.reject(problem),
   );
   if (isContinued) {
-    localStorage.setItem(NAME, later.note);
     return null;
   }
-  if (known.origin !== shown.origin) {
+  if (one.origin !== other.origin) {
     return "restored";
   }
   return isContinued === null ? "stale" : "forked";
@@ -39,6 +49,9 @@ export async function continueLog(shown: Checkpoint): Promise<"forked" | "stale"
 async function continues(later: Checkpoint, earlier: Checkpoint): Promise<boolean> {
   if (earlier.size === later.size) {
     return earlier.root === later.root;
+  }
+  if (earlier.size === 0) {
+    return true;
   }
   const tiles = new Tiles(later.size);
   const read = new Map<string, Promise<Hash> | null>();

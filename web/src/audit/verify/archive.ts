@@ -1,50 +1,77 @@
-// Reads the files of a vote's archive, a ZIP file: docs/formats/archive.md.
-import { inflate } from "./inflate";
+// Reads the files of a vote's archive: as it was downloaded, unpacked, or packed again. See docs/formats/archive.md.
+import { listZip, type PackedFile } from "./zip";
 
-const END_LENGTH = 22;
-const DEFLATED = 8;
+const NAMES =
+  /^((vote|result)\.json|(keys|checkpoint|consistency|entries|inclusion|credentials)\.txt|(records|electorate|flows|ballots|replaced)\.jsonl|election\.bel|readme\.html)$/;
+/** Folders, and files that macOS and Windows add. */
+const OF_SYSTEM = /^(|\._.*|\.ds_store|thumbs\.db|desktop\.ini)$/;
+const MAX_FILE = 32 * 2 ** 20;
+const MAX_ELECTION = 2 ** 30;
+const MAX_LINE = 4 * 2 ** 20;
+
+/** A ZIP file, or the files of a folder. */
+export type ArchiveSource = Blob | readonly File[];
 
 /** What cannot be read throws. */
 export class Archive {
-  private constructor(private readonly files: Map<string, { packed: Blob; size: number }>) {}
+  private readonly files = new Map<string, PackedFile>();
+  /** The files that no check reads. */
+  readonly others: string[] = [];
 
-  static async open(zip: Blob): Promise<Archive> {
-    const view = async (from: number, to?: number) => new DataView(await zip.slice(from, to).arrayBuffer());
-    const end = await view(-END_LENGTH);
-    const table = await view(end.getUint32(16, true), -END_LENGTH);
-    const files = new Map<string, { packed: Blob; size: number }>();
-    for (let at = 0; at < table.byteLength; ) {
-      const short = (offset: number) => table.getUint16(at + offset, true);
-      const name = new TextDecoder().decode(new Uint8Array(table.buffer, at + 46, short(28)));
-      if (short(10) !== DEFLATED || files.has(name)) {
-        throw new SyntaxError(`${name} is packed in another way, or twice`);
+  private constructor(all: readonly PackedFile[]) {
+    for (const file of all) {
+      const name = file.name.replace(/^.*[/\\]/s, "").toLowerCase();
+      // Programs that unpack differ in which of two files they keep.
+      if (this.files.has(name)) {
+        throw new SyntaxError(`There are two files ${name}`);
       }
-      const headerAt = table.getUint32(at + 42, true);
-      const header = await view(headerAt, headerAt + 30);
-      const start = headerAt + 30 + header.getUint16(26, true) + header.getUint16(28, true);
-      const packed = zip.slice(start, start + table.getUint32(at + 20, true));
-      files.set(name, { packed, size: table.getUint32(at + 24, true) });
-      at += 46 + short(28) + short(30) + short(32);
+      if (NAMES.test(name)) {
+        this.files.set(name, file);
+      } else if (!OF_SYSTEM.test(name)) {
+        this.others.push(file.name);
+      }
     }
-    return new Archive(files);
+  }
+
+  static async open(source: ArchiveSource): Promise<Archive> {
+    return new Archive(
+      source instanceof Blob
+        ? await listZip(source)
+        : source.map((file) => ({ name: file.name, size: file.size, open: async () => file.stream() })),
+    );
+  }
+
+  has(name: string): boolean {
+    return this.files.has(name);
   }
 
   async text(name: string): Promise<string> {
-    return new Response(await this.unpack(name)).text();
+    return new TextDecoder().decode(await this.bytes(name, MAX_FILE));
   }
 
-  async bytes(name: string): Promise<Uint8Array> {
-    return new Uint8Array(await new Response(await this.unpack(name)).arrayBuffer());
+  async bytes(name: string, most = MAX_ELECTION): Promise<Uint8Array> {
+    const parts: Uint8Array<ArrayBuffer>[] = [];
+    let size = 0;
+    for await (const part of this.parts(name)) {
+      size += part.length;
+      if (size > most) {
+        throw new RangeError(`${name} is too large`);
+      }
+      parts.push(part as Uint8Array<ArrayBuffer>);
+    }
+    return new Uint8Array(await new Blob(parts).arrayBuffer());
   }
 
   /** One line after another, because the ballots of a large vote do not fit into one string. */
   async *lines(name: string): AsyncGenerator<string> {
-    const reader = (await this.unpack(name)).getReader();
     const decoder = new TextDecoder();
     let rest = "";
-    for (let part = await reader.read(); !part.done; part = await reader.read()) {
-      const lines = (rest + decoder.decode(part.value, { stream: true })).split("\n");
+    for await (const part of this.parts(name)) {
+      const lines = (rest + decoder.decode(part, { stream: true })).split("\n");
       rest = lines.pop() ?? "";
+      if (rest.length > MAX_LINE) {
+        throw new RangeError(`A line of ${name} is too long`);
+      }
       yield* lines;
     }
     if (rest !== "") {
@@ -53,18 +80,21 @@ export class Archive {
   }
 
   async allLines(name: string): Promise<string[]> {
-    return (await this.text(name)).split("\n").filter((line) => line !== "");
+    const all: string[] = [];
+    for await (const line of this.lines(name)) {
+      all.push(line);
+    }
+    return all;
   }
 
-  private async unpack(name: string): Promise<ReadableStream<Uint8Array>> {
+  private async *parts(name: string): AsyncGenerator<Uint8Array> {
     const file = this.files.get(name);
     if (file === undefined) {
       throw new SyntaxError(`${name} is missing`);
     }
-    if (typeof DecompressionStream === "undefined") {
-      return new Blob([inflate(new Uint8Array(await file.packed.arrayBuffer()), file.size)]).stream();
+    const reader = (await file.open()).getReader();
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      yield part.value;
     }
-    // compat api.DecompressionStream: tested for above.
-    return file.packed.stream().pipeThrough(new DecompressionStream("deflate-raw"));
   }
 }

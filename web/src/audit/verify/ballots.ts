@@ -10,6 +10,7 @@ import type { Archive } from "./archive";
 import { delegatedAfter, type Electorate } from "./electorate";
 import type { Findings } from "./findings";
 import type { Records, ShownVote } from "./records";
+import { checkReplaced, checkRevisions } from "./revisions";
 import { isValidChoice } from "./valid-choice";
 
 interface StoredBallot {
@@ -86,8 +87,9 @@ export async function checkBallots(
       groups.set(name, { choice: receipt.choice, weight, ballots: (groups.get(name)?.ballots ?? 0n) + 1n });
     }
   }
-  if (context.records.isLogged) {
-    checkOrder(counted, context, findings);
+  checkRevisions(counted, context.numbers, context.records, findings);
+  if (vote.rules.secret) {
+    await checkReplaced(archive, counted, context.numbers, context.records, findings);
   }
   return { counted, groups: [...groups.values()], secret, represented };
 }
@@ -99,6 +101,7 @@ async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], propos
     receipt.proposalId === proposalId &&
     canonicalJson(receipt.choice) === canonicalJson(ballot.choice) &&
     (receipt.reasonHash ?? null) === reasonHash &&
+    (reasonHash !== null || ballot.reason === null) &&
     hasValidHash(receipt)
   );
 }
@@ -115,23 +118,4 @@ function keepsToRules(
     (revision === 1 || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&
     (rules.secret ? isEncrypted(choice) : isValidChoice(choice, choices.length, rules))
   );
-}
-
-/** The archive does not show replaced ballots. So each entry without content must be one that a later ballot replaces. */
-function checkOrder(counted: Ballots["counted"], { numbers, records }: Context, findings: Findings): void {
-  const opened = records.of("ELECTORATE")[0]?.number ?? -1;
-  const closed = [...records.of("SECRET_TALLY"), ...records.of("RESULT")][0]?.number ?? numbers.size;
-  const replaces = new Map(records.all.map(({ number }) => [number, 0]));
-  for (const [voterId, { revision, ballotHash }] of counted) {
-    const number = numbers.get(ballotHash) ?? -1;
-    if (findings.require(opened < number && number < closed, "ballot", voterId)) {
-      replaces.set(number, revision - 1);
-    }
-  }
-  let unexplained = 0;
-  for (let number = 0; number < numbers.size; number++) {
-    unexplained -= replaces.get(number) ?? -1;
-    findings.require(unexplained >= 0, "entries");
-  }
-  findings.require(unexplained <= 0, "dropped");
 }

@@ -3,7 +3,7 @@ import { leafHash, merkleRoot } from "../merkle";
 import type { Hash } from "../sha256";
 import type { Archive } from "./archive";
 import type { Findings } from "./findings";
-import type { Records } from "./records";
+import type { Records, ShownVote } from "./records";
 
 interface Flow {
   /** The owner and all earlier delegates; the ballot of any of them takes it back. */
@@ -18,22 +18,26 @@ export interface Electorate {
   flows: Flow[];
   total: bigint;
   size: number;
+  /** The invitees who were given their vote after the start. */
+  admitted: { count: number; weight: bigint };
 }
 
 export async function checkElectorate(
   archive: Archive,
-  root: string,
+  { result, rules }: ShownVote,
   records: Records,
   findings: Findings,
 ): Promise<Electorate> {
   const weights = new Map<string, bigint>();
   const delegates = new Map<string, { received: bigint; sourcesRoot: string; sources: Hash[] }>();
   const leaves: Hash[] = [];
+  const oneVote = 10n ** BigInt(records.scale.weightDecimals);
   let total = 0n;
   for await (const line of archive.lines("electorate.jsonl")) {
     const { voterId, ownWeight, receivedWeight, sourcesRoot } = JSON.parse(line);
     const [own, received] = [BigInt(ownWeight), BigInt(receivedWeight)];
     findings.require(!weights.has(voterId) && own >= 0n && received >= 0n, "electorate", voterId);
+    findings.require(!rules.oneMemberOneVote || own === 0n || own === oneVote, "electorate", voterId);
     weights.set(voterId, own + received);
     leaves.push(await leafHash(line));
     total += own;
@@ -41,7 +45,7 @@ export async function checkElectorate(
       delegates.set(voterId, { received, sourcesRoot, sources: [] });
     }
   }
-  findings.require((await merkleRoot(leaves)) === root, "electorate");
+  findings.require((await merkleRoot(leaves)) === result.electorateRoot, "electorate");
 
   const flows: Flow[] = [];
   for await (const line of archive.lines("flows.jsonl")) {
@@ -52,6 +56,7 @@ export async function checkElectorate(
     delegates.get(target)?.sources.push(await leafHash(line));
     flows.push({ via, target, amount: BigInt(amount) });
   }
+  findings.require(flows.length === 0 || rules.delegation?.depth !== "0", "electorate");
   const arrived = sums(flows, ({ target }) => target);
   for (const [id, { received, sourcesRoot, sources }] of delegates) {
     findings.require(arrived.get(id) === received && (await merkleRoot(sources)) === sourcesRoot, "electorate", id);
@@ -60,15 +65,41 @@ export async function checkElectorate(
     findings.require(given <= (weights.get(id) ?? 0n) - (arrived.get(id) ?? 0n), "electorate", id);
   }
 
+  findings.require(rules.inviteesEligible === true || inviteesOf(records) === 0, "electorate");
+  return { weights, flows, total, size: leaves.length, admitted: admit(weights, delegates, records, findings) };
+}
+
+const inviteesOf = (records: Records) => Number(records.of("ELECTORATE")[0]?.fields.invitees ?? 0);
+
+/** Passes the weights of invitees, whose leaves are the last ones, to the accounts that have accepted. */
+function admit(
+  weights: Map<string, bigint>,
+  delegates: ReadonlyMap<string, unknown>,
+  records: Records,
+  findings: Findings,
+): Electorate["admitted"] {
+  const areMarked = records.of("ELECTORATE")[0]?.fields.invitees !== undefined;
+  const open = new Set([...weights.keys()].slice(areMarked ? Math.max(0, weights.size - inviteesOf(records)) : 0));
+  const admitted = { count: 0, weight: 0n };
   for (const { fields } of records.of("INVITEE_ADMITTED")) {
     const [inviteeId, voterId] = [String(fields.inviteeId), String(fields.voterId)];
-    const weight = weights.get(inviteeId);
-    weights.delete(inviteeId);
-    if (findings.require(weight !== undefined && !weights.has(voterId), "electorate", voterId)) {
-      weights.set(voterId, weight ?? 0n);
+    const weight = weights.get(inviteeId) ?? 0n;
+    if (
+      findings.require(
+        open.delete(inviteeId) && !delegates.has(inviteeId) && !weights.has(voterId),
+        "electorate",
+        voterId,
+      )
+    ) {
+      weights.set(voterId, weight).delete(inviteeId);
+      admitted.count++;
+      admitted.weight += weight;
     }
   }
-  return { weights, flows, total, size: leaves.length };
+  if (admitted.count > 0 && !areMarked && findings.require(!records.isFormat2, "electorate")) {
+    findings.limits.add("invitees");
+  }
+  return admitted;
 }
 
 /** What the ballots of `voters` take back from each delegate, and how many people their delegates still represent. */

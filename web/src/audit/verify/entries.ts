@@ -1,9 +1,6 @@
-// Checks that the entries of a vote are in the log, and that the log has no others.
+// Checks that the entries of a vote are in the log.
 import { type Checkpoint, fromBase64, toBase64 } from "../log/note";
-import { Tiles } from "../log/public-log";
-import { entryHash, entryOf, rootOf } from "../log/tree";
-import { leafHash } from "../merkle";
-import { toHex } from "../sha256";
+import { entryHash, rootOf } from "../log/tree";
 import type { Archive } from "./archive";
 import type { Findings } from "./findings";
 
@@ -12,6 +9,8 @@ export interface Entries {
   numbers: Map<string, number>;
   /** The subtrees between these entries, with their roots in Base64. */
   gaps: { from: number; to: number; root: string }[];
+  /** The positions in the log from its first entry to after its last. */
+  span: [from: number, to: number];
 }
 
 export async function checkEntries(
@@ -42,27 +41,9 @@ export async function checkEntries(
   const isCovered = checkpoint.size === 0 || toBase64(await rootOf(0, checkpoint.size, known)) === checkpoint.root;
   const numbers = new Map(entries.map(([, hash], number) => [hash, number]));
   findings.require(isCovered && next === entries.length && used === proof.length && numbers.size === next, "entries");
-  return { numbers, gaps };
-}
-
-/** Reads the log from the vote's first entry to its last, where a ballot that the archive leaves out would be. */
-export async function searchGaps(
-  { gaps }: Entries,
-  proposalId: string,
-  size: number,
-  findings: Findings,
-  onProgress: (part: number) => void,
-): Promise<void> {
-  const tiles = new Tiles(size);
-  const [first, end] = [gaps[0]?.from ?? 0, gaps.at(-1)?.to ?? 0];
-  const leaf = async (position: number) => {
-    const entry = await tiles.entry(position);
-    findings.require(toHex(entry) !== toHex(await entryOf(proposalId, entry.slice(0, 32))), "left-out");
-    onProgress((position - first) / (end - first));
-    return leafHash(entry);
-  };
-  for (const { from, to, root } of gaps) {
-    const found = await rootOf(from, to, (start, stop) => (stop - start === 1 ? leaf(start) : null));
-    findings.require(toBase64(found) === root, "entries");
-  }
+  findings.require(
+    entries.every((parts) => /^(0|[1-9]\d*),[0-9a-f]{64}$/.test(parts.join())),
+    "entries",
+  );
+  return { numbers, gaps, span: [Number(entries[0]?.[0] ?? 0), Number(entries.at(-1)?.[0] ?? -1) + 1] };
 }

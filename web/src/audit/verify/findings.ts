@@ -2,6 +2,9 @@
 export type Kind =
   | "unreadable"
   | "signature"
+  | "other-key"
+  | "page"
+  | "not-in-log"
   | "forked"
   | "stale"
   | "restored"
@@ -22,12 +25,14 @@ export type Kind =
   | "receipt-vote"
   | "receipt-uncounted";
 
+/** What the log of a vote cannot prove. Each has a text `limit.<name>`. */
+export type Limit = "replaced" | "invitees" | "text";
+
 /** Collects the discrepancies that the checks find. */
 export class Findings {
   /** For each kind, the ids of the voters concerned. */
   readonly wrong = new Map<Kind, Set<string>>();
-  /** Set if the browser lacks Ed25519. */
-  isUnsigned = false;
+  readonly limits = new Set<Limit>();
 
   /** Notes a discrepancy unless `holds`, and returns `holds`. */
   require(holds: boolean, kind: Kind, voterId?: string): boolean {
@@ -36,11 +41,5 @@ export class Findings {
       this.wrong.set(kind, voterId === undefined ? voters : voters.add(voterId));
     }
     return holds;
-  }
-
-  /** The same for a signature, which is null if it could not be checked. */
-  requireSigned(isSigned: boolean | null, kind: Kind): boolean {
-    this.isUnsigned ||= isSigned === null;
-    return this.require(isSigned !== false, kind);
   }
 }

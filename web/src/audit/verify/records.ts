@@ -1,5 +1,6 @@
 // Compares a vote as it is shown with its records in the log.
 import type { ResultDocument, Rules } from "../../count/model";
+import type { WeightScale } from "../../i18n/weights";
 import { canonicalJson } from "../canonical-json";
 import { sha256Hex } from "../sha256";
 import type { Archive } from "./archive";
@@ -14,6 +15,8 @@ export interface ShownVote {
   rules: Rules;
   outcome: string;
   result: ResultDocument;
+  /** How the page writes weights; missing if it takes that from the log. */
+  scale?: WeightScale;
 }
 
 /** False for a secret vote whose totals are still encrypted: its `result` has only times and ids. */
@@ -25,19 +28,56 @@ export interface LoggedRecord {
   fields: Readonly<Record<string, unknown>>;
 }
 
-/** The records that are in the log, in its order. */
+interface Label {
+  voterId: string;
+  revision: number;
+}
+
+/** The records that are in the log. */
 export class Records {
-  constructor(readonly all: readonly LoggedRecord[]) {}
+  /** Whether the log has the vote from its beginning. */
+  readonly isLogged: boolean;
+  readonly hasAllBallots: boolean;
+  /** Whether the log must have a label for each replaced ballot, and the number of invitees. */
+  readonly isFormat2: boolean;
+  readonly scale: { weightDecimals: number; weightUnit?: string };
+  private readonly opened: number;
+  private readonly closed: number;
+
+  /**
+   * @param all in the order of the log, without the labels
+   * @param labels by the number of their ballot's entry
+   */
+  constructor(
+    readonly all: readonly LoggedRecord[],
+    readonly labels: ReadonlyMap<number, Label>,
+    rules: Rules,
+  ) {
+    const numbers = (...kinds: string[]) => kinds.flatMap((kind) => this.of(kind)).map(({ number }) => number);
+    this.isLogged = this.of("PUBLISHED").length > 0;
+    this.hasAllBallots = this.isLogged || this.of("ELECTORATE").length > 0;
+    this.isFormat2 = this.of("PUBLISHED").some(({ fields }) => "logFormat" in fields) || needsFormat2(rules);
+    const { weightDecimals, weightUnit } = this.of("ELECTORATE")[0]?.fields ?? {};
+    this.scale = {
+      weightDecimals: Math.min(Number(weightDecimals ?? 0), 99),
+      ...(typeof weightUnit === "string" && { weightUnit }),
+    };
+    this.opened = Math.max(-1, ...numbers("ELECTORATE", "SECRET_SETUP"));
+    this.closed = Math.min(...numbers("SECRET_TALLY", "RESULT"));
+  }
 
   of(kind: string): LoggedRecord[] {
     return this.all.filter(({ fields }) => fields.kind === kind);
   }
 
-  /** Whether the log has the vote from its beginning. */
-  get isLogged(): boolean {
-    return this.of("PUBLISHED").length > 0;
+  isOpenAt(number: number): boolean {
+    return this.opened < number && number < this.closed;
   }
 }
+
+/** Whether the rules are younger than the labels of ballots. */
+const needsFormat2 = ({ oneMemberOneVote, leastBallots }: Rules) =>
+  oneMemberOneVote === true || Number(leastBallots) > 1;
 
 export async function checkRecords(
   archive: Archive,
@@ -46,43 +86,72 @@ export async function checkRecords(
   findings: Findings,
 ): Promise<Records> {
   const found: LoggedRecord[] = [];
+  const labels = new Map<number, Label>();
+  const kinds = kindsOf(vote);
   for await (const line of archive.lines("records.jsonl")) {
-    const [number, fields] = [numbers.get(await sha256Hex(line)), JSON.parse(line)];
-    if (findings.require(fields.proposalId === vote.id && number !== undefined, "entries")) {
-      found.push({ number: number ?? 0, fields });
+    const [number = -1, fields] = [numbers.get(await sha256Hex(line)), JSON.parse(line)];
+    const isKnown = fields.proposalId === vote.id && kinds.includes(fields.kind) && canonicalJson(fields) === line;
+    if (!findings.require(isKnown && number >= 0, "entries")) {
+      continue;
+    }
+    if (fields.kind !== "BALLOT") {
+      found.push({ number, fields });
+    } else if (findings.require(numbers.get(fields.ballotHash) === number + 1, "entries")) {
+      labels.set(number + 1, { voterId: String(fields.voterId), revision: Number(fields.revision) });
     }
   }
-  const records = new Records(found.sort((one, other) => one.number - other.number));
-  if (records.isLogged) {
-    await compare(records, vote, findings);
-  }
+  found.sort((one, other) => one.number - other.number);
+  const records = new Records(found, labels, vote.rules);
+  await compare(records, vote, numbers.size > 0, findings);
+  checkEnd(records, vote, findings);
   return records;
 }
 
-async function compare(records: Records, vote: ShownVote, findings: Findings): Promise<void> {
+/** A canceled vote has no archive. */
+function kindsOf(vote: ShownVote): unknown[] {
+  return [
+    ...["PUBLISHED", "ELECTORATE", "END_MOVED", "BALLOT"],
+    ...(vote.rules.secret ? ["SECRET_SETUP", "SECRET_TALLY"] : []),
+    ...(vote.rules.inviteesEligible ? ["INVITEE_ADMITTED"] : []),
+    ...(hasResult(vote) ? ["RESULT"] : []),
+  ];
+}
+
+/** A vote that ran when the log began has only its later records. */
+async function compare(records: Records, vote: ShownVote, hasEntries: boolean, findings: Findings): Promise<void> {
   const expectOne = (name: string, shown: Record<string, unknown>, kind: Kind) => {
     const [record, another] = records.of(name);
     const isSame = ([field, value]: [string, unknown]) => canonicalJson(record?.fields[field]) === canonicalJson(value);
-    findings.require(another === undefined && Object.entries(shown).every(isSame), kind);
+    findings.require(record !== undefined && another === undefined && Object.entries(shown).every(isSame), kind);
   };
-  const { title, choices, result } = vote;
+  const { title, choices, result, rules, scale } = vote;
   const [published] = records.of("PUBLISHED");
-  const wording = {
-    title,
-    choices,
-    // A vote that was published during an upgrade has none.
-    ...(published?.fields.bodyHash ? { bodyHash: await sha256Hex(vote.body) } : {}),
-    rulesHash: await sha256Hex(canonicalJson(vote.rules)),
-    spaceId: result.spaceId,
-    startsAt: result.startsAt,
-    endsAt: result.scheduledEndsAt,
-  };
-  expectOne("PUBLISHED", wording, "wording");
-  expectOne("ELECTORATE", { merkleRoot: result.electorateRoot }, "electorate");
-  if (hasResult(vote)) {
-    expectOne("RESULT", { resultHash: await sha256Hex(canonicalJson(result)) }, "result");
+  if (published) {
+    const { spaceId, startsAt, scheduledEndsAt: endsAt } = result;
+    // A vote that was published during an upgrade has no hash of its text.
+    const bodyHash = published.fields.bodyHash === null ? null : await sha256Hex(vote.body);
+    const rulesHash = await sha256Hex(canonicalJson(rules));
+    expectOne("PUBLISHED", { title, choices, bodyHash, rulesHash, spaceId, startsAt, endsAt }, "wording");
+    if (bodyHash === null) {
+      findings.limits.add("text");
+    }
   }
-  const end = records.of("END_MOVED").at(-1) ?? published;
-  findings.require(published?.number === 0 && end?.fields.endsAt === result.endsAt, "wording");
-  findings.require(records.of("CANCELED").length === 0, "result");
+  findings.require(published ? published.number === 0 : !rules.secret && !needsFormat2(rules), "wording");
+  if (records.hasAllBallots) {
+    const shown = scale && { weightDecimals: String(scale.weightDecimals ?? 0), weightUnit: scale.weightUnit ?? null };
+    expectOne("ELECTORATE", { merkleRoot: result.electorateRoot, ...shown }, "electorate");
+  }
+  if (hasEntries && hasResult(vote)) {
+    expectOne("RESULT", { resultHash: await sha256Hex(canonicalJson(result)) }, "result");
+    const steps = records.all.filter(({ fields }) => fields.kind !== "INVITEE_ADMITTED");
+    findings.require(steps.at(-1)?.fields.kind === "RESULT", "result");
+  }
+}
+
+function checkEnd(records: Records, { result, rules: { ending } }: ShownVote, findings: Findings): void {
+  const last = records.of("END_MOVED").at(-1) ?? records.of("PUBLISHED")[0];
+  const moved = Date.parse(result.endsAt) - Date.parse(result.scheduledEndsAt);
+  const isAllowed =
+    moved < 0 ? !!(ending?.early || ending?.superQuorum) : moved <= Number(ending?.extensionSeconds ?? 0) * 1000;
+  findings.require(isAllowed && (last === undefined || last.fields.endsAt === result.endsAt), "wording");
 }

@@ -20,7 +20,7 @@ export async function checkSecret(
   context: Context,
   findings: Findings,
   onProgress: (part: number) => void,
-): Promise<{ data: PublicData; sums: Sums | null } | null> {
+): Promise<{ data: PublicData; cast: Sums["cast"]; sums: Sums | null } | null> {
   const { vote, records, ballots } = context;
   const data = await checkPublicData(await archive.bytes("election.bel"), vote, onProgress).catch(() => null);
   if (data === null) {
@@ -41,11 +41,11 @@ export async function checkSecret(
   }
   findings.require(unclaimed.size === 0, "encrypted");
   const cast = { weight: ballots.reduce((all, { weight }) => all + weight, 0n), ballots: BigInt(ballots.length) };
-  return { data, sums: data.totals && { ...sumsOf(data.election, vote.rules, data.totals), cast } };
+  return { data, cast, sums: data.totals && { ...sumsOf(data.election, vote.rules, data.totals), cast } };
 }
 
 async function isLogged(
-  { election, trusteesHash, tallyHash }: PublicData,
+  { election, trustees, trusteesHash, tallyHash }: PublicData,
   credentials: string,
   { vote, records }: Context,
 ): Promise<boolean> {
@@ -56,6 +56,7 @@ async function isLogged(
     election.electorateRoot === vote.result.electorateRoot &&
     setup?.fields.electionHash === (await sha256Hex(election.text)) &&
     setup.fields.trusteesHash === trusteesHash &&
+    (setup.fields.trusteeIds as unknown[]).length === (trustees?.keys.length ?? 0) &&
     setup.fields.credentialsHash === (await sha256Hex(credentials)) &&
     tally?.fields.tallyHash === tallyHash
   );

@@ -1,67 +1,105 @@
 // Verifies a decided vote with its archive. `./dao verify` does the same: docs/formats/archive.md.
-
-import { Problem } from "../../api/problem";
+import { staysSealed } from "../../count/sealed";
 import type { PublicData } from "../../secret/public-data";
 import { canonicalJson } from "../canonical-json";
-import { type Checkpoint, isCheckpointSigned, parseCheckpoint } from "../log/note";
-import { continueLog } from "../log/remembered";
+import { type Checkpoint, parseCheckpoint, signerOf } from "../log/note";
 import { recount } from "../recount";
 import { sha256Hex } from "../sha256";
-import { Archive } from "./archive";
+import { Archive, type ArchiveSource } from "./archive";
+import { isPageOf } from "./archive-page";
 import { type Ballots, checkBallots } from "./ballots";
-import { checkElectorate } from "./electorate";
-import { checkEntries, type Entries, searchGaps } from "./entries";
+import { checkElectorate, type Electorate } from "./electorate";
+import { checkEntries, type Entries } from "./entries";
 import { Findings } from "./findings";
-import { checkRecords, hasResult, type ShownVote } from "./records";
+import { searchLog } from "./log-search";
+import { checkRecords, hasResult, type Records, type ShownVote } from "./records";
 
 /** What was read from an archive. */
 export interface VerifiedVote {
   checkpoint: Checkpoint;
-  keys: string[];
+  /** The fingerprint of the archive's own key, if that has signed the checkpoint. */
+  signer: string | null;
   entries: Entries;
   counted: Ballots["counted"];
-  /** False for a vote from before the platform had a log. */
+  admitted: Electorate["admitted"];
+  scale: Records["scale"];
+  /** The files that no check has read. */
+  others: readonly string[];
+  /** False if the archive does not show the vote in the log from its beginning. */
   isLogged: boolean;
   /** The checked public data of a secret vote. */
   secret: PublicData | null;
+  /** The fingerprint of its trustees, if it has any. */
+  group: string | null;
+  resultHash: string;
+  /** Whether the rules decide this secret vote without decrypting it. */
+  isSealed: boolean;
 }
 
 export interface Verification {
   findings: Findings;
   /** Null if the archive cannot be read. */
   read: VerifiedVote | null;
+  /** What ties the archive to the platform: the reader's fingerprint, or the log, read in part or whole. */
+  anchor: "key" | "part-of-log" | "log" | null;
 }
 
-/** Checks the archive, and then the public log. Throws a `Problem` if that cannot be reached. */
+type OnProgress = (part: number) => void;
+
+/** Checks the archive, and then the public log, as {@link searchLog} does. */
 export async function verifyVote(
-  zip: Blob,
+  source: ArchiveSource,
   vote: ShownVote,
-  onProgress: (part: number) => void,
+  onProgress: OnProgress,
+  around?: number,
 ): Promise<Verification> {
-  const { findings, read } = await verifyArchive(zip, vote, (part) => onProgress(part / 2));
-  if (read !== null && !findings.wrong.has("signature")) {
-    const fault = await continueLog(read.checkpoint);
-    findings.require(fault === null, fault ?? "forked");
-    const onSearch = (part: number) => onProgress((1 + part) / 2);
-    await searchGaps(read.entries, vote.id, read.checkpoint.size, findings, onSearch).catch((problem) =>
-      problem instanceof Problem && problem.status === 404 ? findings.require(false, "stale") : Promise.reject(problem),
-    );
+  const verified = await verifyArchive(source, vote, (part) => onProgress(part / 2));
+  return withLog(verified, vote.id, (part) => onProgress((1 + part) / 2), around);
+}
+
+/** Ties an archive to the log of the platform that serves this page. */
+export async function withLog(
+  verified: Verification,
+  id: string,
+  onProgress: OnProgress,
+  around?: number,
+): Promise<Verification> {
+  const { findings, read } = verified;
+  if (!read?.signer) {
+    return verified;
   }
-  return { findings, read };
+  return { findings, read, anchor: (await searchLog(id, read, findings, onProgress, around)) ? "log" : "part-of-log" };
+}
+
+/** The vote as the archive itself shows it. Throws if that cannot be read. */
+export async function readVote(source: ArchiveSource): Promise<ShownVote> {
+  const archive = await Archive.open(source);
+  const { format, title, body, choices, rules, outcome } = JSON.parse(await archive.text("vote.json"));
+  const document = await archive.text("result.json");
+  const result = JSON.parse(document);
+  if (
+    (format !== 1 && format !== 2) ||
+    typeof title !== "string" ||
+    typeof body !== "string" ||
+    canonicalJson(result) !== document
+  ) {
+    throw new SyntaxError("The archive has another format");
+  }
+  return { id: result.proposalId, title, body, choices, rules, outcome, result };
 }
 
 /** The checks that need only the archive. */
 export async function verifyArchive(
-  zip: Blob,
+  source: ArchiveSource,
   vote: ShownVote,
-  onProgress: (part: number) => void,
+  onProgress: OnProgress,
 ): Promise<Verification> {
   const findings = new Findings();
   try {
-    return { findings, read: await check(await Archive.open(zip), vote, findings, onProgress) };
+    return { findings, read: await check(await Archive.open(source), vote, findings, onProgress), anchor: null };
   } catch {
     findings.require(false, "unreadable");
-    return { findings, read: null };
+    return { findings, read: null, anchor: null };
   }
 }
 
@@ -69,15 +107,19 @@ async function check(
   archive: Archive,
   vote: ShownVote,
   findings: Findings,
-  onProgress: (part: number) => void,
+  onProgress: OnProgress,
 ): Promise<VerifiedVote> {
   const { result, rules } = vote;
-  const keys = await archive.allLines("keys.txt");
   const checkpoint = parseCheckpoint(await archive.text("checkpoint.txt"));
-  findings.requireSigned(await isCheckpointSigned(checkpoint, keys), "signature");
+  const signer = await signerOf(checkpoint, await archive.allLines("keys.txt"));
+  findings.require(signer !== null, "signature");
   const entries = await checkEntries(archive, vote.id, checkpoint, findings);
   const records = await checkRecords(archive, vote, entries.numbers, findings);
-  const electorate = await checkElectorate(archive, result.electorateRoot ?? "", records, findings);
+  const { isLogged, scale } = records;
+  if (archive.has("readme.html")) {
+    findings.require(await isPageOf(await archive.text("readme.html"), vote, scale.weightDecimals), "page");
+  }
+  const electorate = await checkElectorate(archive, vote, records, findings);
   const context = { vote, numbers: entries.numbers, records, electorate };
   const {
     counted,
@@ -85,19 +127,46 @@ async function check(
     secret: ballots,
     represented,
   } = await checkBallots(archive, context, findings, rules.secret ? () => {} : onProgress);
-  const secret =
-    rules.secret &&
-    (await (await import("./secret")).checkSecret(archive, { vote, records, ballots }, findings, onProgress));
-  const read = { checkpoint, keys, entries, counted, isLogged: records.isLogged, secret: secret ? secret.data : null };
-  const sums = secret ? secret.sums : null;
-  if (rules.secret && sums === null) {
-    findings.require(!hasResult(vote), "encrypted");
+  const secret = rules.secret
+    ? await (await import("./secret")).checkSecret(archive, { vote, records, ballots }, findings, onProgress)
+    : null;
+  const eligible = {
+    weight: String(electorate.total),
+    voters: String(electorate.size),
+    represented: String(represented),
+  };
+  const isSealed = secret !== null && staysSealed({ rules, eligible }, secret.cast);
+  const { admitted } = electorate;
+  const resultHash = await sha256Hex(canonicalJson(result));
+  const read = {
+    checkpoint,
+    signer,
+    entries,
+    counted,
+    admitted,
+    scale,
+    others: archive.others,
+    isLogged,
+    secret: secret?.data ?? null,
+    group: secret?.data.trustees?.fingerprint ?? null,
+    resultHash,
+    isSealed,
+  };
+  if (!hasResult(vote) || (rules.secret && secret === null)) {
     return read;
   }
-
-  const eligible = { weight: String(electorate.total), voters: String(electorate.size) };
+  if (secret && !findings.require(secret.sums ? !(isSealed && records.isFormat2) : isSealed, "encrypted")) {
+    return read;
+  }
   const frame = { ...result, proposalId: vote.id, system: rules.system ?? result.system, eligible };
-  const isSame = (await recount(vote, frame, groups, represented, sums)) === (await sha256Hex(canonicalJson(result)));
-  findings.require(isSame && vote.outcome === result.outcome, "recount");
+  const hash = await recount(
+    vote,
+    frame,
+    groups,
+    represented,
+    secret?.sums,
+    secret && !secret.sums ? secret.cast : null,
+  );
+  findings.require(hash === resultHash && vote.outcome === result.outcome, "recount");
   return read;
 }

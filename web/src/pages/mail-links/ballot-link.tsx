@@ -36,15 +36,16 @@ function BallotAccess({ proposalId, token }: Schemas["BallotLinkRequest"]) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt reloads
   useEffect(() => {
     let isMounted = true;
-    const toProposal = () => navigate(`/p/${proposalId}#vote`, { replace: true });
+    const toProposal = (place = "vote") => navigate(`/p/${proposalId}#${place}`, { replace: true });
     // If the link no longer works, go to the proposal, which asks to sign in or shows the result.
     const onInvalid = (cause: unknown) => {
       if (isMounted && cause instanceof Problem && cause.status < 500 && !cause.isTransient) {
         isMounted = false;
+        const isOver = cause.extensions["state"] === "EXPIRED";
         if (account.value === null) {
-          toast(text(cause.extensions["state"] === "EXPIRED" ? "ballot.over" : "ballot.sign-in"), "danger");
+          toast(text(isOver ? "ballot.over" : "ballot.sign-in"), "danger");
         }
-        void toProposal();
+        void toProposal(isOver ? "result" : "vote");
       }
     };
     setProblem(null);

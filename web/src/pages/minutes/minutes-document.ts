@@ -1,7 +1,7 @@
 // Words the minutes of decided votes in the reader's language, with the sentences that the pages have.
 
 import type { Schemas } from "../../api/types";
-import type { Checkpoint } from "../../audit/log/note";
+import { type Checkpoint, formatFingerprint } from "../../audit/log/note";
 import { intlFormatter } from "../../i18n/intl-cache";
 import { language } from "../../i18n/language";
 import { messages } from "../../i18n/messages";
@@ -33,6 +33,8 @@ export interface MinutesContext {
   /** The address of the platform. */
   origin: string;
   checkpoint: Checkpoint;
+  /** The fingerprint of the key that has signed it. */
+  logKey: string | null;
   now: Date;
 }
 
@@ -57,6 +59,7 @@ function outcome({ proposal, result: { result, decidedBy }, trustees = [] }: Dec
   const { headline, why } = summarizeResult(result, decidedBy, model);
   const people = (count: string, weight: string) =>
     text("people", { number: formatNumber(count), weight: formatWeight(weight, proposal) });
+  const isOpened = !result.sealed && result.cast.ballots !== "0";
   const { voters, weight, represented } = result.eligible;
   const thresholds = model.thresholds.filter(isAsked).map((one) => {
     const { measured, needed, reached } = describeThreshold(one);
@@ -75,7 +78,12 @@ function outcome({ proposal, result: { result, decidedBy }, trustees = [] }: Dec
         ...(result.election && proposal.rules?.method?.none
           ? [[text("blank"), formatWeight(result.election.blank, proposal)]]
           : []),
-        ...(proposal.rules?.secret ? [[text("secret"), text("secret.how")], ...keyHolders(trustees)] : []),
+        ...(proposal.rules?.secret
+          ? [
+              [text("secret"), text(isOpened ? "secret.how" : "secret.sealed")],
+              ...keyHolders(trustees).slice(0, isOpened ? 2 : 1),
+            ]
+          : []),
         ...(represented && represented !== "0" ? [[text("represented"), formatNumber(represented)]] : []),
         ...thresholds,
       ],
@@ -109,12 +117,13 @@ function procedure({ proposal, result }: DecidedVote, { zone, now }: MinutesCont
   ];
 }
 
-function proof({ proposal, result }: DecidedVote, { origin, checkpoint }: MinutesContext): Block[] {
+function proof({ proposal, result }: DecidedVote, { origin, checkpoint, logKey }: MinutesContext): Block[] {
   const hashes = [
     [text("hash.rules"), proposal.rulesHash],
     [text("hash.electorate"), result.result.electorateRoot],
     [text("hash.result"), result.resultHash],
     [text("log.origin"), checkpoint.origin],
+    [text("log.key"), logKey && formatFingerprint(logKey)],
     [text("log.size"), String(checkpoint.size)],
     [text("log.root"), checkpoint.root],
   ];

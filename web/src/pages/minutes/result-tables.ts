@@ -17,6 +17,9 @@ const MAX_DUEL_OPTIONS = 20;
 type Table = string[][];
 
 export function resultTables(result: ResultDocument, model: TallyViewModel): Table[] {
+  if (result.sealed) {
+    return [];
+  }
   if (result.rounds) {
     return split(roundTable(result.rounds, model));
   }

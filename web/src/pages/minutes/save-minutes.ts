@@ -2,8 +2,8 @@
 
 import { api } from "../../api/client";
 import { loadPerson } from "../../api/lookups";
-import { parseCheckpoint } from "../../audit/log/note";
-import { fetchLog } from "../../audit/log/public-log";
+import { fetchCheckpoint, fetchLogKey } from "../../audit/log/public-log";
+import { canHash } from "../../audit/sha256";
 import { saveFile } from "../../components/file/save-file";
 import { localZone } from "../../i18n/dates";
 import { language } from "../../i18n/language";
@@ -29,12 +29,14 @@ export async function saveMinutes(spaceId: string, ids: readonly string[]): Prom
     });
   }
   votes.sort((one, other) => one.proposal.number - other.proposal.number);
+  const checkpoint = await fetchCheckpoint();
   const pdf = await api.pdf(
     minutesDocument(votes, {
       spaceName: space.name,
       zone: settings.settings.voting?.timeZone ?? localZone(),
       origin: location.origin,
-      checkpoint: parseCheckpoint(await (await fetchLog("checkpoint")).text()),
+      checkpoint,
+      logKey: canHash() ? await fetchLogKey(checkpoint) : null,
       now: new Date(),
     }),
   );

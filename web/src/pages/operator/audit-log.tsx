@@ -8,7 +8,7 @@ import { PagedList } from "../../components/list/paged-list";
 import { Time } from "../../components/text/time";
 import { messages } from "../../i18n/messages";
 import { formatNumber } from "../../i18n/numbers";
-import { roleText } from "../../rules/roles";
+import { roleText } from "../../rules/role-names";
 import type { PageProps } from "../../shell/router";
 import { OperatorLayout } from "./layout";
 

@@ -21,9 +21,7 @@ export function ProposalNotices({ proposal }: { proposal: Schemas["Proposal"] })
           </a>
         </Notice>
       )}
-      {cancellation?.by === PLATFORM && (
-        <Notice icon="close">{text(proposal.startedAt ? "failed.not-opened" : "failed.too-large")}</Notice>
-      )}
+      {cancellation?.by === PLATFORM && <Notice icon="close">{text(failureOf(cancellation.reason))}</Notice>}
       {cancellation && cancellation.by !== PLATFORM && (
         <StoppedNotice kind={cancellation.by === authorId ? "withdrawn" : "canceled"} stop={cancellation} />
       )}
@@ -54,4 +52,14 @@ function StoppedNotice({ kind, stop }: { kind: "withdrawn" | "canceled" | "vetoe
       <blockquote dir="auto">{stop.reason}</blockquote>
     </Notice>
   );
+}
+
+/** The platform gives its reason in English. */
+function failureOf(reason: string | null | undefined) {
+  const kinds = [
+    ["too many voters", "too-large"],
+    ["still members", "trustees-left"],
+    ["restored", "restored"],
+  ] as const;
+  return `failed.${kinds.find(([words]) => reason?.includes(words))?.[1] ?? "not-opened"}` as const;
 }

@@ -19,7 +19,6 @@ import { ProposalNotices } from "./notices";
 import { useProposalContext } from "./proposal-context";
 import { ReservedSpace, useHasScrolledPast } from "./reserved-space";
 import { ProposalSidebar } from "./sidebar";
-import { SignaturesSection } from "./signatures";
 import { isVotingOver, millisUntilStateChange } from "./timeline";
 import { VotePanel } from "./vote/vote-panel";
 import { isLinkToVote, JumpToVoteButton, SignInToVote, VoteAnchor } from "./vote-anchor";
@@ -27,6 +26,7 @@ import { isLinkToVote, JumpToVoteButton, SignInToVote, VoteAnchor } from "./vote
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
 const ActionsSection = lazy(() => import("./actions/actions-section"), ["actions"], <ReservedSpace />);
+const SignaturesSection = lazy(() => import("./signatures"), ["roles"], <ReservedSpace />);
 const TurnoutLink = lazy(() => import("./turnout/turnout-link"), ["turnout"], null);
 const VersionHistory = lazy(() => import("./versions/version-history"), ["versions", "actions"], <ReservedSpace />);
 const Discussion = lazy(() => import("./discussion/discussion"), ["discussion"], <ReservedSpace />);

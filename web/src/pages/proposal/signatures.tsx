@@ -6,7 +6,8 @@ import { Section } from "../../components/page/page";
 import { ProgressBar } from "../../components/picture/progress-bar";
 import { PersonById } from "../../connected/person";
 import { messages } from "../../i18n/messages";
-import { formatRolesFrom, isAtLeast } from "../../rules/roles";
+import { formatRolesFrom } from "../../rules/role-names";
+import { isAtLeast } from "../../rules/roles";
 import type { ProposalContext } from "./proposal-context";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
@@ -18,7 +19,7 @@ interface Props {
 }
 
 /** The signatures that a proposal needs before its vote opens, with the button to sign. */
-export function SignaturesSection({ proposal, context, onChange }: Props) {
+export default function SignaturesSection({ proposal, context, onChange }: Props) {
   const { id, signing } = proposal;
   const signatures = useGet("/api/v1/proposals/{id}/sign", { path: { id } });
   if (signing === null) {

@@ -9,8 +9,10 @@ import { useStore } from "../../store";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-/** Whether the address leads to the ballot, as links in mails do. */
-export const isLinkToVote = (): boolean => location.hash === "#vote";
+/** What a link in a mail leads to: the ballot, a trustee's button, or the result. */
+const purpose = () => (["vote", "open-result", "result"] as const).find((name) => location.hash === `#${name}`);
+
+export const isLinkToVote = (): boolean => purpose() !== undefined;
 
 /** Scrolls to an element and focuses it. */
 function goTo(selector: string): void {
@@ -53,12 +55,13 @@ export function VoteAnchor({ title, children }: { title: string; children: Compo
   );
 }
 
-/** For a guest whom a link brings to a ballot that only members can see. */
+/** For a guest whom a link brings to a vote that only members can see. */
 export function SignInToVote() {
+  const name = purpose() ?? "vote";
   return (
-    <EmptyState icon="lock" title={text("guest")}>
-      <p class="quiet">{text("guest.hint")}</p>
-      <SignInLink label={text("guest.action")} />
+    <EmptyState icon="lock" title={text(name === "result" ? "guest.result" : "guest")}>
+      <p class="quiet">{text(name === "vote" ? "guest.hint" : "guest.private")}</p>
+      <SignInLink label={text(name === "vote" ? "guest.action" : `guest.action.${name}`)} />
     </EmptyState>
   );
 }

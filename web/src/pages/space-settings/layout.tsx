@@ -9,7 +9,8 @@ import { Page } from "../../components/page/page";
 import { Icon } from "../../components/picture/icon";
 import { SpaceFilesProvider } from "../../files/space-files-provider";
 import { messages } from "../../i18n/messages";
-import { canModerate, roleText } from "../../rules/roles";
+import { roleText } from "../../rules/role-names";
+import { canModerate } from "../../rules/roles";
 import { type ManagedSpace, useManagedSpace } from "./managed-space";
 import { canOpenSection, type SectionName, sectionGroupsFor } from "./sections";
 

@@ -7,7 +7,7 @@ import { Section } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
 import { foldName } from "../../i18n/names";
 import { formatWeight } from "../../i18n/weights";
-import { roleText } from "../../rules/roles";
+import { roleText } from "../../rules/role-names";
 import { InvitationNotice } from "../space/join/invitation-notice";
 import { SpaceCard } from "./space-card";
 

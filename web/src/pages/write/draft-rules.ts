@@ -38,7 +38,7 @@ export function canBeSecret(system: string): boolean {
 /** The draft's own rules with or without secrecy. What does not go with it is switched off. */
 export function withSecrecy({ secret, ...own }: Rules, isSecret: boolean, settings: Schemas["SpaceSettings"]): Rules {
   if (!isSecret) {
-    const { visibility: _, ...open } = own;
+    const { visibility: _, leastBallots: __, ...open } = own;
     return secret ? open : own;
   }
   const { ending, quorum } = effectiveRules(own, settings);
@@ -54,13 +54,15 @@ export function effectiveRules(own: Schemas["Rules"], { defaultRules }: Schemas[
 
 /** The draft's own rules after a change of the system: only those that every system supports. */
 export function rulesForSystem(system: System, own: Schemas["Rules"], settings: Schemas["SpaceSettings"]): Rules {
-  const { changeOfVote, delegation, finalMinutes, inviteesEligible, quorum, survey, visibility } = own ?? {};
+  const { changeOfVote, delegation, finalMinutes, inviteesEligible, oneMemberOneVote, quorum, survey, visibility } =
+    own ?? {};
   const isGeneral = ["CAST", "TURNOUT", "PRESENT_OR_REPRESENTED"].includes(quorum?.base ?? "");
   const kept = {
     changeOfVote,
     delegation,
     finalMinutes,
     inviteesEligible,
+    oneMemberOneVote,
     survey,
     visibility,
     quorum: isGeneral && system !== "optimistic" ? quorum : undefined,

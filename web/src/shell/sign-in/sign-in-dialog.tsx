@@ -26,7 +26,8 @@ interface Mail {
 /** The sign-in dialog: password, mail, passkey or provider, and then a second factor if the account has one. */
 export function SignInDialog({ onClose }: { onClose(): void }) {
   const [step, setStep] = useState<SecondStep | null>(null);
-  const [mail, setMail] = useState<Mail | null>(null);
+  const [mail, setMail] = useState<Mail | null>(comesFromMail() ? { address: "", isSent: false } : null);
+  const hasMail = useGet("/api/v1/auth/login/mail").data?.offered ?? true;
   const [isExpired, setExpired] = useState(false);
   // Signing in in another tab counts too.
   useEffect(() => account.watch((user) => user && onClose()), [onClose]);
@@ -43,7 +44,7 @@ export function SignInDialog({ onClose }: { onClose(): void }) {
       )}
       {step ? (
         <SecondFactorForm step={step} onExpired={beginAgain} />
-      ) : mail ? (
+      ) : mail && hasMail ? (
         <>
           <MailSignIn {...mail} />
           <p>
@@ -53,14 +54,24 @@ export function SignInDialog({ onClose }: { onClose(): void }) {
           </p>
         </>
       ) : (
-        <PasswordStep onSecondStep={setStep} onMail={setMail} />
+        <PasswordStep hasMail={hasMail} onSecondStep={setStep} onMail={setMail} />
       )}
     </Dialog>
   );
 }
 
-function PasswordStep({ onSecondStep, onMail }: { onSecondStep(step: SecondStep): void; onMail(mail: Mail): void }) {
-  const hasMail = useGet("/api/v1/auth/login/mail").data?.offered ?? true;
+/** Trustees and voters who were invited by mail have no password. */
+const comesFromMail = () => /#(open-)?result$|\/settings\/trustees$/.test(location.href);
+
+function PasswordStep({
+  hasMail,
+  onSecondStep,
+  onMail,
+}: {
+  hasMail: boolean;
+  onSecondStep(step: SecondStep): void;
+  onMail(mail: Mail): void;
+}) {
   const typed = useRef("");
   useEffect(() => {
     const controller = new AbortController();

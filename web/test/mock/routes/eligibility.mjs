@@ -21,6 +21,7 @@ export default (data) => ({
       voters: members.filter(hasWeight).length,
       invitees: invitees.length,
       inviteesWithWeight: invitees.filter(hasWeight).length,
+      weightsDiffer: new Set([...members, ...invitees].filter(hasWeight).map(({ weight }) => weight)).size > 1,
     };
   },
   "GET /api/v1/users/me/ineligible-votes": (asked) => {

@@ -2,7 +2,7 @@
 // `data.isDown` drops the responses to ballots.
 import { createHash } from "node:crypto";
 import { canonicalJson, countVote, decidedBy, withDefaultRules } from "../app-code.mjs";
-import { archiveOf, electorateOf, hexRootOf } from "../archive.mjs";
+import { archiveOf, electorateOf, hexRootOf, labelOf } from "../archive.mjs";
 import { ballotsOf } from "../ballots.mjs";
 import { memberOf } from "../community.mjs";
 import { idOf } from "../data.mjs";
@@ -92,8 +92,9 @@ export default (data) => {
     if (ballot.receipt === undefined) {
       store(proposal, person, ballot);
     }
-    if (ballot.loggedAs !== ballot.receipt.ballotHash) {
+    if (proposal.state === "ACTIVE" && ballot.loggedAs !== ballot.receipt.ballotHash) {
       ballot.loggedAs = ballot.receipt.ballotHash;
+      data.log.add(proposal.id, createHash("sha256").update(labelOf(ballot.receipt)).digest("hex"));
       data.log.add(proposal.id, ballot.loggedAs);
     }
     const { receipt, reason } = ballot;
@@ -110,6 +111,7 @@ export default (data) => {
       castAt,
       receipt,
       receiptSignature: data.log.signReceipt(canonicalJson(receipt)),
+      keyFingerprint: data.log.fingerprint,
     };
   };
   /** Adds the receipt. */
@@ -391,7 +393,9 @@ export default (data) => {
       return answer(asked.response, 200, "application/zip", zip, headers);
     },
     "GET /api/v1/proposals/{id}/ballots": (asked) => {
-      const ballots = all(open(asked)).map(({ receipt, receiptSignature, proposalId, ...ballot }) => ballot);
+      const ballots = all(open(asked)).map(
+        ({ receipt, receiptSignature, keyFingerprint, proposalId, ...ballot }) => ballot,
+      );
       return pageOf(ballots, asked.query);
     },
     "GET /api/v1/proposals/{id}/ballots/export": (asked) => fileOf("ballots", asked, csv(open(asked))),

@@ -272,6 +272,7 @@ export const CALLS = {
   ],
   "notifications and webhooks": [
     [`GET /spaces/${HARBOUR_ID}/trustees`, 200],
+    [`GET /proposals/${HARBOUR_ID}/auditor-link`, 200],
     [`GET ${QUAY}/turnout`, 200],
     [`GET ${QUAY}/turnout`, 403, { as: "newcomer" }],
     [`GET ${QUAY}/turnout/missing-voters`, 200],

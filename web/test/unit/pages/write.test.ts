@@ -1,4 +1,5 @@
 // Tests the logic of writing a proposal, such as time zones and durations.
+
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Schemas } from "../../../src/api/types";
 import { applyFormat } from "../../../src/components/text/markdown-formatting";
@@ -6,6 +7,7 @@ import { loadMessages } from "../../../src/i18n/messages";
 import { isPatchApplied, mergePatch } from "../../../src/pages/write/draft/merge-patch";
 import { rulesForSystem, rulesPatch } from "../../../src/pages/write/draft-rules";
 import { publishBlocker } from "../../../src/pages/write/review/publish-blockers";
+import { proposeRules } from "../../../src/pages/write/review/use-draft-electorate";
 import { parseLabels } from "../../../src/pages/write/text/text-fields";
 import { endAfter, endIfPublished, saveDuration } from "../../../src/pages/write/time/duration";
 import { fromZonedInput, toZonedInput } from "../../../src/pages/write/time/time-zone";
@@ -129,4 +131,17 @@ describe("what people type", () => {
       "see [the page](https://example.org)",
     );
   });
+});
+
+it.each([
+  [{}, { voters: 9, weightsDiffer: true }, { oneMemberOneVote: false }],
+  [{ secret: "belenios-3.3.0" }, { voters: 9, weightsDiffer: true }, { oneMemberOneVote: true, leastBallots: "3" }],
+  [{ secret: "belenios-3.3.0" }, { voters: 2, weightsDiffer: false }, { oneMemberOneVote: false, leastBallots: "2" }],
+  [
+    { secret: "belenios-3.3.0", oneMemberOneVote: false, leastBallots: "5" },
+    { voters: 9, weightsDiffer: true },
+    { oneMemberOneVote: false, leastBallots: "5" },
+  ],
+])("proposes for the rules %j and the electorate %j: %j", (set, size, proposed) => {
+  expect(proposeRules(set, { ...size, inviteesWithWeight: 0 }).rules).toEqual({ inviteesEligible: false, ...proposed });
 });

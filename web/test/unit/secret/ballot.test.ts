@@ -26,7 +26,7 @@ it.each([
   ],
   [[], [1, 0, 0, 0]],
 ])("encrypts %j with proofs that hold, and never twice alike", async (choice, ticks) => {
-  const encryptChoice = await prepareEncryption(vote, { election: election.text, credential: CREDENTIAL });
+  const encryptChoice = prepareEncryption(vote, election, CREDENTIAL);
   const { encrypted } = await encryptChoice(choice);
 
   expect(ticksOf(election, vote.rules, choice)).toEqual([ticks]);
@@ -37,7 +37,7 @@ it.each([
 it("does the costly part while the voter reads, and uses nothing of it twice", async () => {
   vi.useFakeTimers();
   onTestFinished(() => vi.useRealTimers().restoreAllMocks());
-  const encryptChoice = await prepareEncryption(vote, { election: election.text, credential: CREDENTIAL });
+  const encryptChoice = prepareEncryption(vote, election, CREDENTIAL);
   await vi.runAllTimersAsync();
   const draw = vi.spyOn(crypto, "getRandomValues");
 
@@ -56,9 +56,7 @@ it.each([[[0, 2, 0, 0]], [[0, 1, 1, 1]], [[1, 1, 0, 0]], [[0, 0, 0, 0]]])("refus
 it("encrypts nothing for the election of other rules", async () => {
   const other = { ...vote, rules: { ...vote.rules, ties: "SEEDED_DRAW" } };
 
-  await expect(prepareEncryption(other, { election: election.text, credential: CREDENTIAL })).rejects.toThrow(
-    "not the one of this vote",
-  );
+  await expect(readElection(election.text, other)).rejects.toThrow("not the one of this vote");
 });
 
 it("ticks the points of each option, and adds them up", () => {
@@ -79,15 +77,29 @@ it("ticks the points of each option, and adds them up", () => {
 it("gives each trustee a share that only their code opens, and notices a swapped secret", async () => {
   const all = await Promise.all([1, 2, 3].map(() => TrusteeKeys.of(newCode())));
   const group = { size: 3, threshold: 2, certificates: [], polynomials: [] };
-  const round = (step) => Promise.all(all.map((keys, i) => keys[step]({ ...group, index: i + 1 })));
+  const round = (step) => Promise.all(all.map((keys, i) => keys[step]({ ...group, index: i + 1 }, "a key")));
   group.certificates = await round("certificate");
   group.polynomials = await round("polynomial");
   const [first] = (await round("share")).map((share) => JSON.parse(share));
 
-  expect(write(ofBase(await all[0].open(first.private_key)))).toBe(first.public_key.public_key);
+  const { secret, logKey } = await all[0].open(first.private_key);
+  expect([write(ofBase(secret)), logKey]).toEqual([first.public_key.public_key, "a key"]);
   await expect(all[1].open(first.private_key)).rejects.toThrow();
 
   const again = JSON.parse(await all[1].polynomial({ ...group, index: 2 }));
   group.polynomials[1] = JSON.stringify({ ...JSON.parse(group.polynomials[1]), secrets: again.secrets });
   await expect(round("share")).rejects.toThrow("a wrong secret");
+});
+
+it("signs only one list of trustees with a code, and joins no group of two halves", async () => {
+  const [own, ...others] = await Promise.all([1, 2, 3].map(() => TrusteeKeys.of(newCode())));
+  const place = { size: 2, threshold: 2, index: 1 };
+  const first = await own.certificate(place);
+  const withOther = async (other) =>
+    own.polynomial({ ...place, certificates: [first, await other.certificate({ ...place, index: 2 })] });
+
+  await withOther(others[0]);
+
+  await expect(withOther(others[1])).rejects.toThrow("another list of trustees");
+  await expect(own.certificate({ size: 4, threshold: 2, index: 1 })).rejects.toThrow("two halves");
 });

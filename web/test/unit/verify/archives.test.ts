@@ -40,7 +40,7 @@ async function verify(name, change = (shown) => shown) {
   const result = JSON.parse(await archive.text("result.json"));
   const shown = { ...JSON.parse(await archive.text("vote.json")), id: result.proposalId, result };
   const { findings, read } = await verifyArchive(zip, change(shown), () => {});
-  return { wrong: [...findings.wrong.keys()], isProved: read?.isLogged && !findings.isUnsigned };
+  return { wrong: [...findings.wrong.keys()], isProved: read?.isLogged && findings.limits.size === 0 };
 }
 
 it("has an expectation for each recorded archive", () => {

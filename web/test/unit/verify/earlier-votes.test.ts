@@ -6,11 +6,13 @@ import { hasValidHash, readReceipt } from "../../../src/audit/receipt";
 import { Archive } from "../../../src/audit/verify/archive";
 import { placeInResult } from "../../../src/audit/verify/verify-receipt";
 import { verifyArchive } from "../../../src/audit/verify/verify-vote";
+import { listZip } from "../../../src/audit/verify/zip";
 import { checkPublicData } from "../../../src/secret/public-data";
 
 const contract = (path) => readFileSync(new URL(`../../../../contracts/${path}`, import.meta.url));
-const release = await Archive.open(new Blob([contract("released/685fd273.zip")]));
-const fileOf = async (vote, name) => new Blob([await release.bytes(`votes/decided/${vote}/${name}`)]);
+const release = await listZip(new Blob([contract("released/685fd273.zip")]));
+const fileOf = async (vote, name) =>
+  new Response(await release.find((file) => file.name === `votes/decided/${vote}/${name}`).open()).blob();
 
 async function verify(vote) {
   const zip = await fileOf(vote, "archive.zip");
@@ -28,7 +30,7 @@ it.each(["basic", "budget", "ranked-choice", "schulze", "single-choice", "stv"])
   async (system) => {
     const { findings, read } = await verify(`demo-${system}`);
 
-    expect([[...findings.wrong.keys()], read.isLogged, findings.isUnsigned]).toEqual([[], true, false]);
+    expect([[...findings.wrong.keys()], read.isLogged]).toEqual([[], true]);
   },
 );
 

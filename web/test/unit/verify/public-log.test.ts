@@ -1,11 +1,12 @@
 // Tests the checks that read the public log, with the log of the mock.
 import { beforeEach, expect, it, vi } from "vitest";
-import { isCheckpointSigned, isReceiptSigned, parseCheckpoint } from "../../../src/audit/log/note";
+import { isReceiptSigned, parseCheckpoint, signerOf } from "../../../src/audit/log/note";
 import { continueLog, forgetCheckpoint, rememberedNote } from "../../../src/audit/log/remembered";
-import { searchGaps } from "../../../src/audit/verify/entries";
+import { labelHash } from "../../../src/audit/receipt";
 import { Findings } from "../../../src/audit/verify/findings";
+import { searchLog } from "../../../src/audit/verify/log-search";
 import { placeInLog } from "../../../src/audit/verify/verify-receipt";
-import { createLog } from "../../mock/log.mjs";
+import { createLog, leafOf, rootOf } from "../../mock/log.mjs";
 
 let log = createLog();
 const hashOf = (number) => number.toString(16).padStart(64, "0");
@@ -58,23 +59,32 @@ it("refuses forged signatures", async () => {
   const genuine = growTo(3);
   const forged = parseCheckpoint(genuine.note.replace("\n3\n", "\n4\n"));
 
-  expect(await isCheckpointSigned(genuine, log.keys)).toBe(true);
-  expect(await isCheckpointSigned(forged, log.keys)).toBe(false);
-  expect(await isCheckpointSigned(genuine, createLog().keys)).toBe(false);
+  expect(await signerOf(genuine, log.keys)).toMatch(/^[0-9a-f]{32}$/);
+  expect(await signerOf(forged, log.keys)).toBeNull();
+  expect(await signerOf(genuine, createLog().keys)).toBeNull();
   expect(await isReceiptSigned("{}", log.signReceipt("{}"), log.keys)).toBe(true);
   expect(await isReceiptSigned("[]", log.signReceipt("{}"), log.keys)).toBe(false);
 });
 
 it("proves each ballot of a running vote, and no other", async () => {
   const findings = new Findings();
-  const place = (number) => placeInLog({ receipt: { proposalId: "ours", ballotHash: hashOf(number) } }, findings);
+  const receiptOf = (number) => ({
+    proposalId: "ours",
+    ballotHash: hashOf(number),
+    voterId: "ada",
+    revision: 1,
+    nonce: "00",
+  });
+  const place = (number) => placeInLog({ receipt: receiptOf(number) }, findings);
   for (let size = 1; size <= 9; size++) {
     growTo(size, "ours");
     for (let number = 0; number < size; number++) {
-      expect(await place(number)).toBe("logged");
+      expect(await place(number)).toBe("unlabelled");
     }
   }
   expect(await place(9)).toBe("unlogged");
+  log.add("ours", await labelHash(receiptOf(8)));
+  expect(await place(8)).toBe("logged");
   expect(findings.wrong.size).toBe(0);
 
   const proofOfAnother = log.at(`/log/proof/ours/${hashOf(0)}`);
@@ -83,19 +93,22 @@ it("proves each ballot of a running vote, and no other", async () => {
   expect([...findings.wrong.keys()]).toEqual(["entries"]);
 });
 
-it("finds an entry of the vote between those of its archive, also if the tiles hide it", async () => {
-  growTo(260);
-  growTo(261, "ours");
-  growTo(272);
-  const gap = log.inclusion([0, 271]).at(-4);
+it.each([3, 260, 280])("finds an entry of the vote at %i, also if the tiles hide it", async (position) => {
+  growTo(position);
+  growTo(position + 1, "ours");
+  const seen = growTo(288);
+  const root = rootOf(log.entries.slice(256, 264).map((entry) => leafOf(Buffer.from(entry, "hex")))).toString("base64");
+  const entries = { gaps: [{ from: 256, to: 264, root }], span: [255, 265] };
   const search = async (vote) => {
     const findings = new Findings();
-    await searchGaps({ gaps: [{ from: 256, to: 264, root: gap.hash }] }, vote, 272, findings, () => {});
+    await searchLog(vote, { checkpoint: seen, entries }, findings, () => {});
     return [...findings.wrong.keys()];
   };
 
   expect(await search("a third")).toEqual([]);
   expect(await search("ours")).toEqual(["left-out"]);
-  log.entries[260] = log.entries[259];
+  const signed = log.checkpoint();
+  log.checkpoint = () => signed;
+  log.entries[position] = log.entries[position - 1];
   expect(await search("ours")).toEqual(["entries"]);
 });

@@ -8,7 +8,7 @@ import { Section } from "../../../components/page/page";
 import { formatDate } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
-import { roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
 
 const text = messages<typeof import("../../../i18n/person.en.json")>("person");
 

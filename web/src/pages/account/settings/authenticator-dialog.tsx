@@ -16,7 +16,7 @@ interface Props {
 }
 
 /** The dialog that sets up an authenticator app: shows the secret as a QR code, and confirms it by a first code. */
-export function AuthenticatorDialog({ secret, onDone, onClose }: Props) {
+export default function AuthenticatorDialog({ secret, onDone, onClose }: Props) {
   const send = async ({ code = "" }) => {
     const body = { code: code.replace(/\s/g, "") };
     const { data } = await api.post("/api/v1/auth/second-factors/authenticator-app/confirmation", { body });

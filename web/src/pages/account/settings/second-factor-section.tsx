@@ -8,13 +8,15 @@ import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { ListItem } from "../../../components/list/list-item";
 import { Await, type Loaded } from "../../../components/loading/await";
+import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { confirm } from "../../../components/overlay/dialog";
 import { toast } from "../../../components/overlay/toast";
 import { Section } from "../../../components/page/page";
 import { Badge } from "../../../components/text/badge";
 import { messages } from "../../../i18n/messages";
-import { AuthenticatorDialog } from "./authenticator-dialog";
+
+const AuthenticatorDialog = lazy(() => import("./authenticator-dialog"), [], null);
 
 const text = messages<typeof import("../../../i18n/settings.en.json")>("settings");
 

@@ -7,7 +7,8 @@ import { messages } from "../../../i18n/messages";
 import { formatList, formatNumber } from "../../../i18n/numbers";
 import { formatWeight, type WeightScale } from "../../../i18n/weights";
 import type { Rules } from "../../../rules/presets";
-import { type Role, roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
+import type { Role } from "../../../rules/roles";
 import { votingSentences } from "../../../rules/voting-sentences";
 
 const text = messages<typeof import("../../../i18n/actions.en.json")>("actions");

@@ -1,12 +1,19 @@
+import { account } from "../../../api/account/session";
+import type { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
+import { useRecentSpaceOverview } from "../../../api/space-overview";
 import type { Schemas } from "../../../api/types";
 import { canHash } from "../../../audit/sha256";
 import { Await } from "../../../components/loading/await";
+import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Notice } from "../../../components/page/notice";
 import { Page, Section } from "../../../components/page/page";
+import { SignInLink } from "../../../components/page/sign-in-link";
 import { messages } from "../../../i18n/messages";
+import { canManage } from "../../../rules/roles";
 import type { PageProps } from "../../../shell/router";
+import { useStore } from "../../../store";
 import { isVotingOver } from "../timeline";
 import { Downloads } from "./downloads";
 import { ReceiptCheck } from "./receipt-check";
@@ -14,11 +21,14 @@ import { ResultCheck } from "./result-check";
 import { RulesCheck } from "./rules-check";
 import { useVerifier } from "./use-verifier";
 
+const AuditorLink = lazy(() => import("./auditor-link"), [], null);
+
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
 /** The audit page of a vote: the browser verifies its result and receipts with the public log. */
 export default function AuditPage({ params: { id = "" } }: PageProps) {
   const proposal = useGet("/api/v1/proposals/{id}", { path: { id } });
+  const me = useStore(account);
   const isOver = proposal.data !== null && isVotingOver(proposal.data);
   const result = useGet(isOver ? "/api/v1/proposals/{id}/result" : null, { path: { id } });
   const hasAnswer = !isOver || result.data !== null || result.problem !== null;
@@ -33,15 +43,28 @@ export default function AuditPage({ params: { id = "" } }: PageProps) {
       lead={text("lead")}
       narrow
     >
-      <Await of={proposal} fallback={<Skeleton rows={3} lines={3} />}>
-        {(data) => (hasAnswer ? <Checks proposal={data} result={result.data} /> : <Skeleton rows={3} lines={3} />)}
-      </Await>
+      {(proposal.problem as Problem | null)?.code === "not-found" ? (
+        <Notice icon="lock">
+          <p>{text("private")}</p>
+          <p class="row">
+            {me === null && <SignInLink />}
+            <a class="button" href="/verify">
+              {text("file")}
+            </a>
+          </p>
+        </Notice>
+      ) : (
+        <Await of={proposal} fallback={<Skeleton rows={3} lines={3} />}>
+          {(data) => (hasAnswer ? <Checks proposal={data} result={result.data} /> : <Skeleton rows={3} lines={3} />)}
+        </Await>
+      )}
     </Page>
   );
 }
 
 function Checks({ proposal, result }: { proposal: Schemas["Proposal"]; result: Schemas["ResultView"] | null }) {
   const verifier = useVerifier(proposal, result);
+  const overview = useRecentSpaceOverview(result && proposal.spaceId).data;
   if (!canHash()) {
     return <Notice>{text("needs-https")}</Notice>;
   }
@@ -49,7 +72,7 @@ function Checks({ proposal, result }: { proposal: Schemas["Proposal"]; result: S
     <>
       <Section title={text(result ? "count" : "hashes")}>
         {result && verifier ? (
-          <ResultCheck proposal={proposal} result={result} verifier={verifier} />
+          <ResultCheck result={result.result} verifier={verifier} />
         ) : (
           <RulesCheck proposal={proposal} />
         )}
@@ -60,6 +83,11 @@ function Checks({ proposal, result }: { proposal: Schemas["Proposal"]; result: S
       {result && (
         <Section title={text("archive")}>
           <Downloads id={proposal.id} isSecret={!!proposal.rules?.secret} />
+        </Section>
+      )}
+      {result && canManage(overview?.membership?.role) && (
+        <Section title={text("auditor")}>
+          <AuditorLink id={proposal.id} />
         </Section>
       )}
     </>

@@ -40,7 +40,7 @@ export function Discrepancies({ verdict, findings: { wrong } }: { verdict: strin
 }
 
 /** The warning returns on each check until the person has saved the evidence. */
-function EarlierCheckpoint() {
+export function EarlierCheckpoint({ onForgotten }: { onForgotten?(): void }) {
   const [note] = useState(rememberedNote);
   if (note === null) {
     return null;
@@ -48,6 +48,7 @@ function EarlierCheckpoint() {
   const save = () => {
     saveFile(new File([note], "checkpoint.txt", { type: "text/plain" }));
     forgetCheckpoint();
+    onForgotten?.();
   };
   return (
     <p class="row">

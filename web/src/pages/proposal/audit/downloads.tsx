@@ -21,7 +21,9 @@ export function Downloads({ id, isSecret }: { id: string; isSecret: boolean }) {
       <div class="row">
         {button(text("archive.save"), () => api.file("/api/v1/proposals/{id}/ballots/export/archive", { path }))}
       </div>
-      <p class="quiet small">{text("archive.tools")}</p>
+      <p class="quiet small">
+        {text("archive.tools")} <a href="/verify">{text("file")}</a>
+      </p>
       <div class="row">
         {button(text("count.save-table"), () =>
           api.file("/api/v1/proposals/{id}/ballots/export", { path, query: { format: "csv" } }),

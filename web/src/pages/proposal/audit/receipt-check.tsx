@@ -28,7 +28,7 @@ interface Checked {
   receipt: Schemas["Receipt"];
   findings: Findings;
   /** Null if it could not be looked for. */
-  place: "counted" | "replaced" | "outdated" | "logged" | "unlogged" | null;
+  place: "counted" | "replaced" | "outdated" | "logged" | "unlabelled" | "unlogged" | null;
 }
 
 /** Verifies a receipt, and gives one verdict. It shows the receipt's content only if nothing is wrong. */
@@ -98,7 +98,7 @@ export function ReceiptCheck({ proposal, verifier }: Props) {
 async function placeOf(kept: KeptReceipt, verifier: Verifier | null, findings: Findings): Promise<Checked["place"]> {
   if (verifier === null) {
     const place = await placeInLog(kept, findings);
-    return place === "logged" && (await isOutdated(kept.receipt)) ? "outdated" : place;
+    return place !== "unlogged" && (await isOutdated(kept.receipt)) ? "outdated" : place;
   }
   const { read, findings: ofVote } = await verifier.run();
   findings.require(ofVote.wrong.size === 0, "receipt-vote");
@@ -118,14 +118,13 @@ function Verdict({ proposal, receipt, findings, place }: Checked & Pick<Props, "
   if (place === null || findings.wrong.size > 0) {
     return <Discrepancies verdict={text("receipt.failed")} findings={findings} />;
   }
-  const isGood = (place === "counted" || place === "logged") && !findings.isUnsigned;
+  const isGood = place === "counted" || place === "logged";
   return (
     <div class="stack">
       <Notice icon={isGood ? "check" : "alert"} tone={isGood ? "good" : "info"}>
         <p>
           <strong>{text(`receipt.${place}`)}</strong>
         </p>
-        {findings.isUnsigned && <p>{text("unsigned")}</p>}
       </Notice>
       {place !== "unlogged" && (
         <div class="ballot-paper">

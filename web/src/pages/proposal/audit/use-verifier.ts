@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
-import { type Verification, verifyVote } from "../../../audit/verify/verify-vote";
+import type { Verification } from "../../../audit/verify/verify-vote";
 
 export interface Verifier {
   /** From 0 to 100 while it runs. */
@@ -20,9 +20,19 @@ export function useVerifier(proposal: Schemas["Proposal"], result: Schemas["Resu
   }
   const verify = async () => {
     const { id, title, body, choices, rules } = proposal;
-    const shown = { id, title, body, choices, rules: rules ?? {}, outcome: result.outcome, result: result.result };
+    const shown = {
+      id,
+      title,
+      body,
+      choices,
+      rules: rules ?? {},
+      outcome: result.outcome,
+      result: result.result,
+      scale: proposal,
+    };
     setPercent(0);
     try {
+      const { verifyVote } = await import("../../../audit/verify/verify-vote");
       const zip = await api.file("/api/v1/proposals/{id}/ballots/export/archive", { path: { id } });
       const found = await verifyVote(zip, shown, (part) => setPercent(Math.floor(part * 100)));
       setOutcome(found);

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { api } from "../../../api/client";
+import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { canonicalJson } from "../../../audit/canonical-json";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
@@ -40,16 +41,19 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
       heading.current?.focus();
     }
   }, [isNew]);
-  const save = () => {
-    // The text that the server hashed, so that programs can check the file as it is.
+  const save = async () => {
+    // Without a connection, the receipt is saved without its signature.
+    const mine = await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } }).then(
+      ({ data }) => data,
+      () => null,
+    );
+    const signed = mine?.ballotHash === receipt.ballotHash && {
+      receipt,
+      receiptSignature: mine.receiptSignature,
+      keyFingerprint: mine.keyFingerprint,
+    };
     const name = `receipt-${proposal.number}-${receipt.revision}.json`;
-    saveFile(new File([canonicalJson(receipt)], name, { type: "application/json" }));
-  };
-  const saveSigned = async () => {
-    const { data } = await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } });
-    const signed = canonicalJson({ receipt: data.receipt, receiptSignature: data.receiptSignature });
-    const name = `receipt-${proposal.number}-${data.revision}-signed.json`;
-    saveFile(new File([signed], name, { type: "application/json" }));
+    saveFile(new File([canonicalJson(signed || receipt)], name, { type: "application/json" }));
   };
   return (
     <div class="stack stored">
@@ -68,10 +72,10 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
       </div>
       {children}
       <div class="row">
-        <button type="button" class="button small" onClick={save}>
+        <ActionButton kind="small" onPress={save}>
           <Icon name="download" />
           {text("save")}
-        </button>
+        </ActionButton>
         {onChange && !isFinal && (
           <button type="button" class="button small" onClick={onChange}>
             {text("change")}
@@ -93,16 +97,22 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
               <CopyButton value={receipt.ballotHash} />
             </p>
             <p>{text("save-signed.hint")}</p>
-            <p class="row">
-              <ActionButton kind="small" onPress={saveSigned}>
-                {text("save-signed")}
-              </ActionButton>
-            </p>
+            <KeyFingerprint id={proposal.id} />
           </>
         )}
       </Disclosure>
     </div>
   );
+}
+
+function KeyFingerprint({ id }: { id: string }) {
+  const fingerprint = useGet("/api/v1/proposals/{id}/ballot", { path: { id } }).data?.keyFingerprint;
+  return fingerprint ? (
+    <>
+      <p>{text("receipt.key")}</p>
+      <code class="hash">{fingerprint}</code>
+    </>
+  ) : null;
 }
 
 /** Whether the rules no longer allow another vote. */

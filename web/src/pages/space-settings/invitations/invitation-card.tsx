@@ -14,7 +14,7 @@ import { RelativeTime } from "../../../components/text/time";
 import { PersonName } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
 import { formatWeight, type WeightScale } from "../../../i18n/weights";
-import { roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
 import { INVITATION_DEFAULTS } from "../managed-space";
 
 const text = messages<typeof import("../../../i18n/manage-invitations.en.json")>("manage-invitations");

@@ -10,7 +10,8 @@ import { confirm } from "../../../components/overlay/dialog";
 import { messages } from "../../../i18n/messages";
 import { requireWeight } from "../../../i18n/weight-input";
 import type { WeightScale } from "../../../i18n/weights";
-import { type Role, roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
+import type { Role } from "../../../rules/roles";
 
 const text = messages<typeof import("../../../i18n/manage-members.en.json")>("manage-members");
 

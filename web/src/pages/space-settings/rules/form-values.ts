@@ -94,6 +94,11 @@ function toRules(value: (name: string) => string, old: SpaceSettings): Rules {
     }
   }
   rules["delegation"] = { ...(rules["delegation"] as object), depth: value("defaultRules.delegation.depth") };
+  if (value("defaultRules.oneMemberOneVote") === "true") {
+    rules["oneMemberOneVote"] = true;
+  } else {
+    delete rules["oneMemberOneVote"];
+  }
   const kind = value("defaultRules.quorum");
   if (kind === "NONE") {
     rules["quorum"] = { base: "CAST", comparison: "GE", amount: "0" };

@@ -4,7 +4,8 @@ import { useContext, useEffect, useRef } from "preact/hooks";
 import { Field, FieldErrors, Select } from "../../../components/form/field";
 import { formatDuration } from "../../../i18n/durations";
 import { messages } from "../../../i18n/messages";
-import { ROLES, type Role, roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
+import { ROLES, type Role } from "../../../rules/roles";
 
 const text = messages<typeof import("../../../i18n/manage-rules.en.json")>("manage-rules");
 

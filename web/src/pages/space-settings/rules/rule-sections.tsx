@@ -5,7 +5,8 @@ import { WeightField } from "../../../components/form/weight-field";
 import { Section } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
 import type { WeightScale } from "../../../i18n/weights";
-import { ROLES, type Role, roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
+import { ROLES, type Role } from "../../../rules/roles";
 import type { spaceSentences } from "../../../rules/space-sentences";
 import { delegationDepthOf, PERCENT_QUORUMS, quorumChoiceOf, ruleChoiceOf, type SpaceSettings } from "./form-values";
 import { AdvancedRules, CountField, DurationSelect, MinRoleSelect, RulesPreview } from "./rule-inputs";
@@ -77,6 +78,15 @@ export function VotingSection({ settings, chosen, rules }: Props) {
           max={100}
         />
       </div>
+      <ChoiceGroup
+        name="settings.defaultRules.oneMemberOneVote"
+        label={text("weights")}
+        value={[String(settings.defaultRules?.["oneMemberOneVote"] === true)]}
+        options={[
+          { value: "false", label: text("weights.own") },
+          { value: "true", label: text("weights.equal") },
+        ]}
+      />
       {choice("visibility")}
       <ChoiceGroup
         name="settings.defaultRules.delegation.depth"

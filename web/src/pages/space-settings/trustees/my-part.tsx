@@ -1,19 +1,21 @@
 import { useEffect, useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
+import { fetchLogKey } from "../../../audit/log/public-log";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { CodeForm } from "../../../secret/code-form";
-import { Broken } from "../../../secret/curve";
+import { Broken, ensure } from "../../../secret/curve";
 import { keep, kept } from "../../../secret/device-store";
+import { codesOf, keepSheet, type Sheet } from "../../../secret/sheet";
 import { type Place, TrusteeKeys } from "../../../secret/trustee-code";
+import { TrusteeMemory } from "../../../secret/trustee-memory";
+import { FinishedKey } from "./finished-key";
 import { RecoverySheet } from "./recovery-sheet";
 
 const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
-const STEPS = { CERTIFICATE: "certificate", POLYNOMIAL: "polynomial", SHARE: "share" } as const;
-
 interface Props {
   space: Pick<Schemas["Space"], "id" | "name">;
   group: Schemas["TrusteeGroup"];
@@ -22,12 +24,12 @@ interface Props {
 }
 
 /** A trustee's own part: the recovery sheet first, then each round by itself while the page is open. */
-export function MyPart({ space, group, userId, reload }: Props) {
+export default function MyPart({ space, group, userId, reload }: Props) {
   const { id, round, trustees, threshold, certificates, polynomials } = group;
   const index = trustees.findIndex((one) => one.userId === userId) + 1;
   const place: Place = { index, size: trustees.length, threshold, certificates, polynomials };
   const seat = `${id}/${userId}`;
-  const [code, setCode] = useState(kept(seat)[0]);
+  const [code, setCode] = useCode(place, seat, `${space.id}/${userId}`, userId);
   const [problem, setProblem] = useState<Error | null>(null);
   const isDue = round !== null && trustees[index - 1]?.hasSent === false;
 
@@ -35,7 +37,7 @@ export function MyPart({ space, group, userId, reload }: Props) {
   useEffect(() => {
     if (round !== null && isDue && code !== undefined && problem === null) {
       const send = async () => {
-        const message = await (await TrusteeKeys.of(code))[STEPS[round]](place);
+        const message = await messageOf(round, await TrusteeKeys.of(code), place);
         await api.put("/api/v1/spaces/{spaceId}/trustees/{groupId}/message", {
           path: { spaceId: space.id, groupId: id },
           body: { round, message },
@@ -45,16 +47,15 @@ export function MyPart({ space, group, userId, reload }: Props) {
     }
   }, [round, isDue, code, problem]);
 
-  const take = async (typed: string) => {
-    keep(seat, typed);
-    keep(`codes/${userId}`, typed);
-    setCode(typed);
+  const take = async (sheet: Sheet) => {
+    keepSheet(sheet, userId);
+    setCode(sheet.code);
   };
   const codeForm = (
     <CodeForm
       action={text("code.use")}
       isRight={async (typed) => (await TrusteeKeys.of(typed)).isOf(place)}
-      onCode={take}
+      onSheet={take}
     />
   );
   if (problem !== null && isDue) {
@@ -68,14 +69,12 @@ export function MyPart({ space, group, userId, reload }: Props) {
     return code === undefined ? (
       <Disclosure title={text("code.elsewhere")}>{() => codeForm}</Disclosure>
     ) : (
-      <Notice icon="check" tone="good">
-        {text("code.here")}
-      </Notice>
+      <FinishedKey spaceName={space.name} code={code} shownAs={place} />
     );
   }
   if (isDue && code === undefined) {
     return round === "CERTIFICATE" ? (
-      <RecoverySheet spaceName={space.name} seat={seat} onCode={take} />
+      <RecoverySheet spaceName={space.name} seat={seat} onSheet={take} />
     ) : (
       <>
         <p>{text("code.needed")}</p>
@@ -88,4 +87,41 @@ export function MyPart({ space, group, userId, reload }: Props) {
       <p role="status">{text("waiting")}</p>
     </Notice>
   );
+}
+
+/** The code of a seat: the one that this device has used for it, or that of a sheet which fits its certificate. */
+function useCode(
+  place: Place,
+  seat: string,
+  inSpace: string,
+  userId: string,
+): [string | undefined, (code: string) => void] {
+  const hasCertificates = place.certificates.length > 0;
+  // A code that has signed no list yet serves again when a trustee is replaced.
+  const unused = kept(`begun/${inSpace}`)
+    .slice(0, 1)
+    .find((one) => !hasCertificates && new TrusteeMemory(one).group === undefined);
+  const [code, setCode] = useState(kept(seat)[0] ?? unused);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the certificates of a group do not change
+  useEffect(() => {
+    if (code !== undefined) {
+      keep(seat, code);
+    }
+    if (code !== undefined && !hasCertificates) {
+      keep(`begun/${inSpace}`, code);
+    }
+    for (const one of code === undefined && hasCertificates ? codesOf(userId) : []) {
+      void TrusteeKeys.of(one).then((keys) => keys.isOf(place) && setCode(one));
+    }
+  }, [code, hasCertificates]);
+  return [code, setCode];
+}
+
+async function messageOf(round: Schemas["CeremonyRound"], keys: TrusteeKeys, place: Place): Promise<string> {
+  if (round !== "SHARE") {
+    return round === "CERTIFICATE" ? keys.certificate(place) : keys.polynomial(place);
+  }
+  const logKey = await fetchLogKey();
+  ensure(logKey !== null, "the public log is not signed");
+  return keys.share(place, logKey);
 }

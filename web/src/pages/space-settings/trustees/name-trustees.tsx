@@ -17,42 +17,60 @@ interface Person {
   handle: string;
 }
 
+interface Props {
+  spaceId: string;
+  /** A group in which one trustee is replaced. The others keep their seats. */
+  replacing?: { userIds: readonly string[]; replaced: string; threshold: number };
+  onNamed(): void;
+}
+
 /** The form by which an admin names trustees. */
-export function NameTrustees({ spaceId, onNamed }: { spaceId: string; onNamed(): void }) {
+export function NameTrustees({ spaceId, replacing, onNamed }: Props) {
   const [q, setQ] = useState("");
   const [chosen, setChosen] = useState<readonly Person[]>([]);
   const found = usePreviousWhileLoading(
     useGet("/api/v1/spaces/{idOrSlug}/members", { path: { idOrSlug: spaceId }, query: { q, limit: 10 } }),
   );
   const isChosen = ({ userId }: Person) => chosen.some((one) => one.userId === userId);
-  const listed = found.data?.items ?? [];
+  const listed = (found.data?.items ?? []).filter(({ userId }) => !replacing?.userIds.includes(userId));
   const offered = [...chosen.filter((one) => listed.every(({ userId }) => userId !== one.userId)), ...listed];
   const toggle = (one: Person) =>
-    setChosen(isChosen(one) ? chosen.filter(({ userId }) => userId !== one.userId) : [...chosen, one]);
+    setChosen(
+      isChosen(one) ? chosen.filter(({ userId }) => userId !== one.userId) : [...(replacing ? [] : chosen), one],
+    );
 
+  const least = Math.max(2, Math.floor(chosen.length / 2) + 1);
   const send = async (threshold: number) => {
-    if (chosen.length < 2) {
+    const ids = chosen.map(({ userId }) => userId);
+    if (chosen.length < (replacing ? 1 : 2)) {
       throw new Problem("malformed-request", 400, "", [
-        { field: "threshold", rule: "", message: text("name.too-few") },
+        { field: replacing ? "who" : "threshold", rule: "", message: text(replacing ? "replace.who" : "name.too-few") },
       ]);
     }
-    await api.put("/api/v1/spaces/{spaceId}/trustees", {
-      path: { spaceId },
-      body: { userIds: chosen.map(({ userId }) => userId), threshold },
-    });
+    const body = replacing
+      ? {
+          userIds: replacing.userIds.flatMap((id) => (id === replacing.replaced ? ids : id)),
+          threshold: Math.max(replacing.threshold, Math.floor(replacing.userIds.length / 2) + 1),
+        }
+      : { userIds: ids, threshold };
+    await api.put("/api/v1/spaces/{spaceId}/trustees", { path: { spaceId }, body });
     onNamed();
   };
   return (
     <div class="stack">
-      <p>{text("name.hint")}</p>
+      <p>{text(replacing ? "replace.hint" : "name.hint")}</p>
       <SearchField label={text("name.search")} value={q} onSearch={setQ} />
-      <Form action={text("name.send")} onSubmit={({ threshold }) => send(Number(threshold))}>
+      <Form
+        action={text(replacing ? "replace.send" : "name.send")}
+        onSubmit={({ threshold }) => send(Number(threshold))}
+      >
         <fieldset class="options">
-          <legend>{text("name.who")}</legend>
+          <legend>{text(replacing ? "replace.who" : "name.who")}</legend>
           {offered.map((one) => (
             <label key={one.userId} class="choice">
               <input
-                type="checkbox"
+                type={replacing ? "radio" : "checkbox"}
+                name="who"
                 checked={isChosen(one)}
                 disabled={!isChosen(one) && chosen.length >= MAX_TRUSTEES}
                 onChange={() => toggle(one)}
@@ -62,13 +80,15 @@ export function NameTrustees({ spaceId, onNamed }: { spaceId: string; onNamed():
             </label>
           ))}
         </fieldset>
-        <Select name="threshold" label={text("name.threshold")} hint={text("name.threshold.hint")}>
-          {Array.from({ length: Math.max(1, chosen.length - 1) }, (_, i) => (
-            <option key={i} value={i + 2}>
-              {text("some-of", { needed: i + 2, all: Math.max(2, chosen.length) })}
-            </option>
-          ))}
-        </Select>
+        {!replacing && (
+          <Select key={least} name="threshold" label={text("name.threshold")} hint={text("name.threshold.hint")}>
+            {Array.from({ length: Math.max(1, chosen.length - least + 1) }, (_, i) => (
+              <option key={i} value={least + i}>
+                {text("some-of", { needed: least + i, all: Math.max(2, chosen.length) })}
+              </option>
+            ))}
+          </Select>
+        )}
       </Form>
     </div>
   );

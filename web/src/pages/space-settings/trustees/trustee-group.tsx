@@ -1,19 +1,22 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { canHash } from "../../../audit/sha256";
 import { ActionButton } from "../../../components/form/action-button";
+import { lazy } from "../../../components/loading/lazy";
 import { confirm } from "../../../components/overlay/dialog";
 import { Notice } from "../../../components/page/notice";
 import { Section } from "../../../components/page/page";
 import { PersonName } from "../../../connected/person";
+import { RemindButton } from "../../../connected/remind-button";
 import { TrusteeList } from "../../../connected/trustee-list";
 import { formatDate } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
-import { groupFingerprint } from "../../../secret/trustee-code";
-import { MyPart } from "./my-part";
+import { NameTrustees } from "./name-trustees";
 
 const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
+const MyPart = lazy(() => import("./my-part"), [], null);
+
 const ROUNDS = ["CERTIFICATE", "POLYNOMIAL", "SHARE"];
 
 interface Props {
@@ -30,6 +33,27 @@ export function TrusteeGroup({ canDismiss, ...props }: Props) {
   const { round, trustees, threshold } = group;
   const kind = round === null ? "ready" : "forming";
   const isMine = trustees.some((one) => one.userId === userId);
+  const [replaced, setReplaced] = useState<string | null>(null);
+  const remind = (trusteeId: string) =>
+    api.post("/api/v1/spaces/{spaceId}/trustees/{groupId}/reminders", {
+      path: { spaceId: space.id, groupId: group.id },
+      body: { userId: trusteeId },
+    });
+  const actionsOf = ({ userId: id, hasLeft, hasSent }: Schemas["Trustee"]) => (
+    <>
+      {!hasSent && !hasLeft && id !== userId && (canDismiss || isMine) && <RemindButton onPress={() => remind(id)} />}
+      {(!hasSent || hasLeft) && canDismiss && (
+        <button
+          type="button"
+          class="button small"
+          aria-expanded={replaced === id}
+          onClick={() => setReplaced(replaced === id ? null : id)}
+        >
+          {text("replace")}
+        </button>
+      )}
+    </>
+  );
   const dismiss = async () => {
     if (
       await confirm({
@@ -54,10 +78,25 @@ export function TrusteeGroup({ canDismiss, ...props }: Props) {
         </p>
         {isMine && (canHash() ? <MyPart {...props} /> : <Notice>{text("needs-https")}</Notice>)}
         <TrusteeList
-          of={trustees.map((one) => ({ userId: one.userId, isDone: one.hasSent && !one.hasLeft, state: stateOf(one) }))}
+          of={trustees.map((one) => ({
+            userId: one.userId,
+            isDone: one.hasSent && !one.hasLeft,
+            state: stateOf(one),
+            actions: actionsOf(one),
+          }))}
         />
+        {replaced && (
+          <NameTrustees
+            key={replaced}
+            spaceId={space.id}
+            replacing={{ userIds: trustees.map((one) => one.userId), replaced, threshold }}
+            onNamed={() => {
+              setReplaced(null);
+              reload();
+            }}
+          />
+        )}
         {trustees.some(({ hasLeft }) => hasLeft) && <Notice>{text("left.hint")}</Notice>}
-        {isMine && canHash() && group.certificates.length > 0 && <Fingerprint certificates={group.certificates} />}
         <p class="quiet small">
           {text.with("named", { name: <PersonName id={group.namedBy} />, date: formatDate(new Date(group.namedAt)) })}
         </p>
@@ -70,18 +109,5 @@ export function TrusteeGroup({ canDismiss, ...props }: Props) {
         )}
       </div>
     </Section>
-  );
-}
-
-function Fingerprint({ certificates }: { certificates: readonly string[] }) {
-  const [digits, setDigits] = useState("");
-  useEffect(() => void groupFingerprint(certificates).then(setDigits), [certificates]);
-  return (
-    <>
-      <p>{text("fingerprint")}</p>
-      <code class="trustee-code" dir="ltr">
-        {digits}
-      </code>
-    </>
   );
 }

@@ -6,7 +6,7 @@ import { toast } from "../../../components/overlay/toast";
 import { Notice } from "../../../components/page/notice";
 import { RelativeTime } from "../../../components/text/time";
 import { messages } from "../../../i18n/messages";
-import { roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
 
 const text = messages<typeof import("../../../i18n/space.en.json")>("space");
 

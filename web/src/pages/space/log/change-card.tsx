@@ -3,7 +3,8 @@ import { PersonName } from "../../../connected/person";
 import { formatTime } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
-import { type Role, roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
+import type { Role } from "../../../rules/roles";
 import { spaceSentences } from "../../../rules/space-sentences";
 import { ProposalLink } from "./proposal-link";
 

@@ -7,7 +7,7 @@ import { usePreviousWhileLoading } from "../../../components/loading/await";
 import { Section } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
-import { roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
 import type { PageProps } from "../../../shell/router";
 import { useUrlFilters } from "../../../shell/use-url-filters";
 import { SpaceLayout } from "../layout";

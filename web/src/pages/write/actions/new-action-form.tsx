@@ -4,7 +4,8 @@ import { ChoiceGroup, Field, Select, TextArea } from "../../../components/form/f
 import { Form, type FormValues } from "../../../components/form/form";
 import { messages } from "../../../i18n/messages";
 import type { WeightScale } from "../../../i18n/weights";
-import { ROLES, roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
+import { ROLES } from "../../../rules/roles";
 import { rethrowTranslated, throwIfInvalid } from "../validation";
 import { MemberField } from "./member-field";
 import { SETTING_PATHS, SettingFields, settingPatch } from "./setting-fields";

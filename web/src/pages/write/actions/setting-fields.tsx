@@ -5,7 +5,8 @@ import { WeightField } from "../../../components/form/weight-field";
 import { messages } from "../../../i18n/messages";
 import { requireWeight } from "../../../i18n/weight-input";
 import type { WeightScale } from "../../../i18n/weights";
-import { ROLES, roleText } from "../../../rules/roles";
+import { roleText } from "../../../rules/role-names";
+import { ROLES } from "../../../rules/roles";
 import { DAY } from "../time/duration";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");

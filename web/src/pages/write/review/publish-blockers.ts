@@ -2,7 +2,8 @@
 import type { Schemas } from "../../../api/types";
 import { messages } from "../../../i18n/messages";
 import { formatWeight, type WeightScale } from "../../../i18n/weights";
-import { formatRolesFrom, isAtLeast } from "../../../rules/roles";
+import { formatRolesFrom } from "../../../rules/role-names";
+import { isAtLeast } from "../../../rules/roles";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 

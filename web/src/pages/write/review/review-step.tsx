@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
 import { ActionButton } from "../../../components/form/action-button";
@@ -23,7 +24,7 @@ import { endIfPublished, saveDuration } from "../time/duration";
 import { toInstant } from "../time/time-zone";
 import { adviceFor } from "./advice";
 import { describePublishError, publishBlocker } from "./publish-blockers";
-import { SecretAdvice } from "./secret-advice";
+import { cannotOpen, SecretAdvice } from "./secret-advice";
 import { useDraftElectorate } from "./use-draft-electorate";
 import { WhoCanVote } from "./who-can-vote";
 
@@ -37,9 +38,13 @@ export default function ReviewStep({ session, settings, member }: StepProps) {
   const isSettled = useSettled(session);
   const electorate = useDraftElectorate(session, settings);
   const isCounted = (electorate.size.data ?? electorate.size.problem) !== null;
-  const rules = { ...effectiveRules(draft.rules, settings), inviteesEligible: electorate.countsInvitees };
+  const rules = { ...effectiveRules(draft.rules, settings), ...electorate.rules };
+  const trustees = useGet(member && rules.secret ? "/api/v1/spaces/{spaceId}/trustees" : null, {
+    path: { spaceId: draft.spaceId },
+  }).data;
   const missing = isSettled ? unsavedSteps(session.id) : [];
-  const reason = member ? publishBlocker(member, settings, []) : text("not.any-more");
+  const blocker = rules.secret && trustees && cannotOpen(trustees) ? text("not.trustees") : null;
+  const reason = member ? (publishBlocker(member, settings, []) ?? blocker) : text("not.any-more");
   const publish = async () => {
     await electorate.save();
     await renewEnd(session);
@@ -53,7 +58,9 @@ export default function ReviewStep({ session, settings, member }: StepProps) {
     <div class="stack">
       <Summary draft={draft} settings={settings} rules={rules} scale={scale} />
       {member && <WhoCanVote electorate={electorate} visibility={member.space.visibility} rules={rules} />}
-      {member && rules.secret && <SecretAdvice space={member.space} voters={electorate.size.data?.voters} />}
+      {member && rules.secret && trustees && (
+        <SecretAdvice space={member.space} trustees={trustees} electorate={electorate} />
+      )}
       {adviceFor(draft).map((advice) => (
         <Notice key={advice}>{text(advice)}</Notice>
       ))}

@@ -14,7 +14,8 @@ interface Props {
 }
 
 /** Shows before publishing how many people can vote, whether invitees can, and who will see the ballots. */
-export function WhoCanVote({ electorate: { size, countsInvitees, choose }, visibility, rules }: Props) {
+export function WhoCanVote({ electorate: { size, choose }, visibility, rules }: Props) {
+  const countsInvitees = rules.inviteesEligible === true;
   return (
     <section class="card stack">
       <h2>{text("voters")}</h2>
@@ -27,7 +28,7 @@ export function WhoCanVote({ electorate: { size, countsInvitees, choose }, visib
                 <input
                   type="checkbox"
                   checked={countsInvitees}
-                  onChange={({ currentTarget }) => choose(currentTarget.checked)}
+                  onChange={({ currentTarget }) => choose({ inviteesEligible: currentTarget.checked })}
                 />
                 <span>
                   <span>{text("voters.invitees")}</span>
@@ -37,6 +38,19 @@ export function WhoCanVote({ electorate: { size, countsInvitees, choose }, visib
             )}
             {countsInvitees && (
               <p>{text("voters.with-invitees", { voters: numbers.voters + numbers.inviteesWithWeight })}</p>
+            )}
+            {(numbers.weightsDiffer || rules.oneMemberOneVote) && (
+              <label class="choice">
+                <input
+                  type="checkbox"
+                  checked={rules.oneMemberOneVote === true}
+                  onChange={({ currentTarget }) => choose({ oneMemberOneVote: currentTarget.checked })}
+                />
+                <span>
+                  <span>{text("voters.one-vote")}</span>
+                  <span class="hint">{text(rules.secret ? "voters.one-vote.secret" : "voters.one-vote.hint")}</span>
+                </span>
+              </label>
             )}
           </>
         )}

@@ -1,10 +1,11 @@
 // Tells the voter, before casting, their weight, who will see the ballot, and whether it can be changed.
-import { useGet } from "../../../../api/queries";
 import type { Schemas } from "../../../../api/types";
 import { Icon } from "../../../../components/picture/icon";
 import { messages } from "../../../../i18n/messages";
 import { formatWeight, unitWeight } from "../../../../i18n/weights";
+import { useStore } from "../../../../store";
 import { useVoter } from "../voter-context";
+import { checkedKey } from "./checked-key";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 
@@ -17,10 +18,9 @@ interface Props {
 export function BallotFacts({ proposal, weight }: Props) {
   const { rules } = proposal;
   const { space } = useVoter();
-  const { data: secret } = useGet(rules?.secret ? "/api/v1/proposals/{id}/secret" : null, {
-    path: { id: proposal.id },
-  });
-  const holders = secret?.trustees.length ? { needed: secret.threshold, all: secret.trustees.length } : null;
+  const key = useStore(checkedKey);
+  const secret = key?.id === proposal.id ? key : null;
+  const holders = secret?.holders && { needed: secret.holders.needed, all: secret.holders.all };
   const change = rules?.changeOfVote ?? "UNTIL_CLOSE";
   const when = rules?.visibility ?? "PUBLIC_LIVE";
   return (

@@ -9,10 +9,12 @@ import { BallotFields } from "../../../../ballots/ballot-fields";
 import { choiceToSend, isSameChoice, needsReview, validateBallot } from "../../../../ballots/kinds";
 import { useDraft } from "../../../../components/form/drafts";
 import { TextArea } from "../../../../components/form/field";
+import { lazy } from "../../../../components/loading/lazy";
 import type { Choice } from "../../../../count/model";
 import { isElection } from "../../../../count/model";
 import { type DisplayError, useDescribeError } from "../../../../i18n/errors";
 import { messages } from "../../../../i18n/messages";
+import type { KeyRefusedError } from "../../../../secret/election-key";
 import { ballotSpecOf } from "../ballot-spec";
 import { useBallotStorageKey } from "../voter-context";
 import { BallotFacts } from "./ballot-facts";
@@ -25,6 +27,8 @@ import { useEncryption } from "./use-encryption";
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 const ballotText = messages<typeof import("../../../../i18n/ballot.en.json")>("ballot");
 const MAX_REASON_LENGTH = 5000;
+
+const KeyRefusal = lazy(() => import("../secret/key-refusal"), ["check", "secret"], null);
 
 interface Props {
   proposal: Schemas["Proposal"];
@@ -46,7 +50,8 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
   const [kept, keep, removeDraft] = useDraft<Draft>(`ballot/${useBallotStorageKey(proposal.id)}`, before);
   const inMemory = useState(before);
   const [draft, setDraft] = isSecret ? inMemory : [kept, keep];
-  const encrypt = useEncryption(proposal);
+  const { isChecking, encrypt, check } = useEncryption(proposal);
+  const [isCheckedLate, setCheckedLate] = useState(false);
   const [error, setError] = useState<string | null>(null);
   const [problem, setProblem] = useState<DisplayError | "offline" | null>(null);
   const [isLoading, setLoading] = useState(false);
@@ -90,7 +95,7 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
     if (!isLastStep) {
       whileLoading(review());
     } else if (navigator.onLine && isSecret) {
-      whileLoading(encrypt(choice).then(cast));
+      whileLoading(encrypt ? encrypt(choice).then(cast) : check().then(() => setCheckedLate(true)));
     } else if (navigator.onLine) {
       cast(newPendingBallot(preview?.choice ?? choice, draft.reason));
     } else {
@@ -139,7 +144,15 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
           {isLastStep && <BallotFacts proposal={proposal} />}
         </fieldset>
       )}
-      <div role="alert">{failure && <p class="error">{messageOf(failure)}</p>}</div>
+      <div role="alert">
+        {isCheckedLate && !failure && <p>{text("secret.checked")}</p>}
+        {failure &&
+          (failure !== "offline" && failure.name === "KeyRefusedError" ? (
+            <KeyRefusal error={failure as KeyRefusedError} />
+          ) : (
+            <p class="error">{messageOf(failure)}</p>
+          ))}
+      </div>
       {casting.name === "unsure" ? (
         <UnconfirmedBallot {...casting} retry={retry} />
       ) : (
@@ -150,7 +163,8 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
               key={action}
               type="submit"
               class={isForNone ? "button" : "button primary"}
-              aria-busy={isLoading || isSent}
+              disabled={isChecking && isLastStep}
+              aria-busy={isLoading || isSent || (isChecking && isLastStep)}
             >
               {text(action)}
             </button>

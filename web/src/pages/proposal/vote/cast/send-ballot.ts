@@ -38,6 +38,9 @@ export async function sendBallot(
     const body = encrypted === undefined ? { choice, reason } : { encrypted };
     const path = { id: proposalId };
     const { data } = await api.put("/api/v1/proposals/{id}/ballot", { path, body, key });
+    if (encrypted !== undefined && !(await isReceiptOf(data, proposalId, sent))) {
+      throw new Error("The answer is not the receipt of this ballot");
+    }
     removeDraft(draftKey(name));
     return data;
   } catch (cause) {
@@ -46,6 +49,20 @@ export async function sendBallot(
     }
     throw cause;
   }
+}
+
+/** A voter cannot see a secret choice on the receipt, so the device compares it. */
+async function isReceiptOf(
+  receipt: Schemas["Receipt"],
+  proposalId: string,
+  { choice }: PendingBallot,
+): Promise<boolean> {
+  const { hasValidHash } = await import("../../../../audit/receipt");
+  return (
+    receipt.proposalId === proposalId &&
+    JSON.stringify(receipt.choice) === JSON.stringify(choice) &&
+    hasValidHash(receipt)
+  );
 }
 
 /** Whether an error leaves open if the ballot was stored. */

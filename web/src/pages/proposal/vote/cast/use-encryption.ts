@@ -1,29 +1,60 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { api } from "../../../../api/client";
 import type { Schemas } from "../../../../api/types";
 import type { Choice } from "../../../../count/model";
+import { checkedKey } from "./checked-key";
 import { newPendingBallot, type PendingBallot } from "./send-ballot";
 
-async function prepare({ id, rules, choices }: Schemas["Proposal"]) {
-  const [{ prepareEncryption }, { data }] = await Promise.all([
-    import("../../../../secret/ballot"),
+type Encrypt = (choice: Choice) => Promise<PendingBallot>;
+
+async function prepare({ id, title, body, rules, choices }: Schemas["Proposal"]) {
+  const [{ prepareVote }, { data }] = await Promise.all([
+    import("../../../../secret/voter"),
     api.get("/api/v1/proposals/{id}/ballot/credential", { path: { id } }),
   ]);
-  return prepareEncryption({ id, rules: rules ?? {}, choices }, data);
+  return prepareVote({ id, title, body, rules: rules ?? {}, choices }, data);
 }
 
-/** Encrypts the choice of a secret vote. The code and the credential load while the voter reads. */
-export function useEncryption(proposal: Schemas["Proposal"]): (choice: Choice) => Promise<PendingBallot> {
-  const early = useRef<ReturnType<typeof prepare> | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a published proposal does not change
+interface Encryption {
+  isChecking: boolean;
+  /** Null until the page shows who holds the key. */
+  encrypt: Encrypt | null;
+  /** Checks the key again, after a check has failed. */
+  check(): Promise<void>;
+}
+
+/** Encrypts the choice of a secret vote. The code and the credential load, and the key is checked, while the voter reads. */
+export function useEncryption(proposal: Schemas["Proposal"]): Encryption {
+  const { id, title, body, rules, choices } = proposal;
+  const shown = JSON.stringify([id, title, body, rules, choices]);
+  const [checked, setChecked] = useState<{ shown: string; encrypt: Encrypt | null } | null>(null);
+  const check = async (isWanted = () => true) => {
+    checkedKey.set(null);
+    const prepared = await prepare(proposal);
+    const encrypt: Encrypt = async (choice) => {
+      const { encrypted, hash } = await prepared.encrypt(choice);
+      return { ...newPendingBallot({ encrypted: hash }, ""), encrypted };
+    };
+    if (isWanted()) {
+      checkedKey.set({ id, holders: prepared.holders });
+      setChecked({ shown, encrypt });
+    }
+  };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `shown` has all that is checked
   useEffect(() => {
-    early.current = proposal.rules?.secret ? prepare(proposal) : null;
-    // If it fails, the press on the button tries again and shows why.
-    early.current?.catch(() => {});
-  }, [proposal.id]);
-  return async (choice) => {
-    const encrypt = await (early.current ?? Promise.reject()).catch(() => prepare(proposal));
-    const { encrypted, hash } = await encrypt(choice);
-    return { ...newPendingBallot({ encrypted: hash }, ""), encrypted };
+    let isCurrent = true;
+    if (rules?.secret) {
+      // If it fails, the press on the button tries again and shows why.
+      check(() => isCurrent).catch(() => isCurrent && setChecked({ shown, encrypt: null }));
+    }
+    return () => {
+      isCurrent = false;
+    };
+  }, [shown]);
+  const isChecked = checked?.shown === shown;
+  return {
+    isChecking: !!rules?.secret && !isChecked,
+    encrypt: isChecked ? checked.encrypt : null,
+    check: () => check(),
   };
 }

@@ -1,13 +1,18 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { api } from "../../../../api/client";
 import type { Schemas } from "../../../../api/types";
+import { formatFingerprint } from "../../../../audit/log/note";
 import { canHash } from "../../../../audit/sha256";
 import { ActionButton } from "../../../../components/form/action-button";
+import { ErrorNotice } from "../../../../components/loading/error-notice";
 import { Notice } from "../../../../components/page/notice";
+import { formatTime } from "../../../../i18n/dates";
 import { messages } from "../../../../i18n/messages";
 import { CodeForm } from "../../../../secret/code-form";
-import { keep, kept } from "../../../../secret/device-store";
+import type { Opening } from "../../../../secret/open-totals";
+import { codesOf, keepSheet } from "../../../../secret/sheet";
 import { TrusteeKeys } from "../../../../secret/trustee-code";
+import { EarlierCheckpoint } from "../../audit/discrepancies";
 
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
 
@@ -21,38 +26,40 @@ interface Props {
   onSent(): void;
 }
 
-/** The trustee's button. It asks for the code only if this device does not have it. */
+type Step = "checking" | "code" | (Opening & { keys: TrusteeKeys }) | Error;
+
+/** Checks the vote, shows what it has found, and then offers the trustee's button. */
 export default function OpenResult({ proposal: { id, title, body, choices, rules }, userId, ballots, onSent }: Props) {
-  const [step, setStep] = useState<"ready" | "code" | "refused">("ready");
-  const [percent, setPercent] = useState<number | null>(null);
-
-  const shareOf = async (codes: readonly string[]) => {
-    const { data } = await api.get("/api/v1/proposals/{id}/secret/share", { path: { id } });
-    return Promise.any(codes.map(async (code) => (await TrusteeKeys.of(code)).open(data.share))).catch(() => null);
+  const [step, setStep] = useState<Step>("checking");
+  const [percent, setPercent] = useState(0);
+  const ownOf = async (codes: readonly string[]) => {
+    const { share } = (await api.get("/api/v1/proposals/{id}/secret/share", { path: { id } })).data;
+    const tried = codes.map((code) =>
+      TrusteeKeys.of(code).then((keys) => keys.open(share).then(() => ({ keys, share }))),
+    );
+    return Promise.any(tried).catch(() => null);
   };
-  const open = async () => {
-    const share = await shareOf(kept(`codes/${userId}`));
-    if (share === null) {
-      return setStep("code");
+  const find = async (): Promise<Step> => {
+    const own = await ownOf(codesOf(userId));
+    if (own === null) {
+      return "code";
     }
-    const { openTotals } = await import("../../../../secret/open-totals");
+    const { checkOpening } = await import("../../../../secret/open-totals");
     const vote = { id, title, body, choices, rules: rules ?? {} };
-    const isSent = await openTotals(vote, share, (part) => setPercent(Math.floor(part * 100))).finally(() =>
-      setPercent(null),
-    );
-    isSent ? onSent() : setStep("refused");
+    return {
+      ...(await checkOpening(vote, own.keys, own.share, (part) => setPercent(Math.floor(part * 100)))),
+      keys: own.keys,
+    };
   };
-  const openWith = (code: string) => {
-    keep(`codes/${userId}`, code);
-    return open();
+  const check = () => {
+    setStep("checking");
+    return find().then(setStep, setStep);
   };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each vote
+  useEffect(() => void (canHash() && check()), [id]);
 
-  if (step === "refused" || !canHash()) {
-    return (
-      <Notice tone="danger">
-        <p role="alert">{text(canHash() ? "refused" : "needs-https")}</p>
-      </Notice>
-    );
+  if (!canHash()) {
+    return <Notice tone="danger">{text("needs-https")}</Notice>;
   }
   return (
     <div class="stack">
@@ -60,27 +67,79 @@ export default function OpenResult({ proposal: { id, title, body, choices, rules
       {ballots > MAX_BALLOTS_FOR_PHONES && (
         <p>
           {text("open.command")}{" "}
-          <code class="hash">{`./dao secret open ${location.origin}/p/${id} trustee-recovery-sheet.txt`}</code>
+          <code class="hash">{`./dao secret open ${location.origin}/p/${id} ${text("sheet.file")}.txt`}</code>
         </p>
       )}
-      {step === "code" ? (
+      {step === "checking" ? (
+        <progress max={100} value={percent} aria-label={text("open")} />
+      ) : step === "code" ? (
         <>
           <p>{text("code.needed")}</p>
           <CodeForm
-            action={text("open")}
-            isRight={async (code) => (await shareOf([code])) !== null}
-            onCode={openWith}
+            action={text("code.use")}
+            isRight={async (code) => (await ownOf([code])) !== null}
+            onSheet={(sheet) => {
+              keepSheet(sheet, userId);
+              return check();
+            }}
           />
           <p class="quiet small">{text("code.lost")}</p>
         </>
+      ) : step instanceof Error ? (
+        <ErrorNotice problem={step} reload={check} />
       ) : (
-        <div class="row">
-          <ActionButton kind="primary" onPress={open}>
-            {text("open")}
-          </ActionButton>
-        </div>
+        <Checked opening={step} keys={step.keys} onSent={onSent} recheck={check} />
       )}
-      {percent !== null && <progress max={100} value={percent} aria-label={text("open")} />}
     </div>
+  );
+}
+
+interface CheckedProps {
+  opening: Opening;
+  keys: TrusteeKeys;
+  onSent(): void;
+  recheck(): Promise<void>;
+}
+
+function Checked({ opening, keys, onSent, recheck }: CheckedProps) {
+  if ("refusal" in opening) {
+    return (
+      <Notice tone="danger">
+        <p role="alert">
+          {text(`refused.${opening.refusal}`)} {text("refused")}
+        </p>
+        {opening.refusal === "log" && <EarlierCheckpoint onForgotten={recheck} />}
+      </Notice>
+    );
+  }
+  if ("newKey" in opening) {
+    const accept = () => {
+      keys.memory.rememberLogKey(opening.newKey);
+      return recheck();
+    };
+    return (
+      <Notice tone="danger">
+        <p role="alert">{text("new-key")}</p>
+        <code class="hash">{formatFingerprint(opening.newKey)}</code>
+        <p class="row">
+          <ActionButton kind="small danger" onPress={accept}>
+            {text("new-key.accept")}
+          </ActionButton>
+        </p>
+      </Notice>
+    );
+  }
+  return (
+    <>
+      <p role="status">
+        <strong>{text("open.found", { ballots: opening.ballots, time: formatTime(new Date(opening.endsAt)) })}</strong>
+      </p>
+      <p>{text("open.once")}</p>
+      <div class="row">
+        <ActionButton kind="primary" onPress={() => opening.send().then(onSent)}>
+          {text("open")}
+        </ActionButton>
+      </div>
+    </>
   );
 }

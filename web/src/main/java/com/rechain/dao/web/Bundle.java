@@ -38,8 +38,7 @@ final class Bundle {
     static Bundle of(Path module, Path site, Packages packages)
             throws IOException, InterruptedException {
         Path description = module.resolve("target/esbuild.json");
-        List<String> command = new ArrayList<>(List.of(packages.esbuild().toString()));
-        command.addAll(Files.readAllLines(module.resolve("esbuild.args")));
+        List<String> command = new ArrayList<>(Files.readAllLines(module.resolve("esbuild.args")));
         command.addAll(
                 List.of(
                         "--minify",
@@ -48,12 +47,7 @@ final class Bundle {
                         "--define:DEV=false",
                         "--outdir=" + site,
                         "--metafile=" + description));
-        ProcessBuilder process = new ProcessBuilder(command).directory(module.toFile()).inheritIO();
-        process.environment().put("NODE_PATH", packages.folder().toString());
-        int status = process.start().waitFor();
-        if (status != 0) {
-            throw new IOException("esbuild has failed with status " + status);
-        }
+        packages.bundle(module, command);
         JsonNode outputs = new ObjectMapper().readTree(description.toFile()).path("outputs");
         return new Bundle(module, module.relativize(site).toString(), outputs);
     }

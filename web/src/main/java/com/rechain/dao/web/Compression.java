@@ -12,7 +12,8 @@ import java.util.zip.GZIPOutputStream;
 
 /** Compresses the files once, as well as possible, so that the gateway sends ready bytes. */
 final class Compression {
-    private static final Set<String> COMPRESSED = Set.of("png", "jpg", "webp", "avif", "woff2");
+    private static final Set<String> COMPRESSED =
+            Set.of("png", "jpg", "webp", "avif", "woff2", "jar");
 
     private Compression() {}
 

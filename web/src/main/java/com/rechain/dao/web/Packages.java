@@ -50,6 +50,18 @@ record Packages(Path esbuild, Path folder) {
         return new Packages(esbuild, folder);
     }
 
+    /** Runs esbuild in the folder {@code module}. */
+    void bundle(Path module, List<String> options) throws IOException, InterruptedException {
+        List<String> command =
+                Stream.concat(Stream.of(esbuild.toString()), options.stream()).toList();
+        ProcessBuilder process = new ProcessBuilder(command).directory(module.toFile()).inheritIO();
+        process.environment().put("NODE_PATH", folder.toString());
+        int status = process.start().waitFor();
+        if (status != 0) {
+            throw new IOException("esbuild has failed with status " + status);
+        }
+    }
+
     private static Path installEsbuild(Path target, String platform, String version)
             throws IOException {
         String name = "@esbuild/" + platform;

@@ -46,6 +46,7 @@ public final class SiteBuild {
         PageFiles pages = new PageFiles(bundle, Files.readString(module.resolve("src/main.tsx")));
         writeIndex(bundle, pages);
         writeWorker(bundle);
+        Verifiers.write(module, site, packages);
         Compression.compress(site);
         writeList();
         // The gateway counts by page, and only those that exist. It does not serve this list.

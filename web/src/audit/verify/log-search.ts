@@ -1,0 +1,76 @@
+// Compares an archive with the public log, and looks there for entries of the vote that the archive leaves out.
+import { Problem } from "../../api/problem";
+import { type Checkpoint, toBase64 } from "../log/note";
+import { fetchCheckpoint, fetchLogKey, Tiles } from "../log/public-log";
+import { compareCheckpoints, continueLog } from "../log/remembered";
+import { entryOf, rootOf } from "../log/tree";
+import { leafHash } from "../merkle";
+import { fromHex, sha256Hex, toHex } from "../sha256";
+import type { Entries } from "./entries";
+import type { Findings } from "./findings";
+
+/** 800 kB on each side. */
+const AROUND = 16_384;
+const NO_PROPOSAL = "00000000-0000-0000-0000-000000000000";
+
+/**
+ * Returns whether the whole log was read. Throws a `Problem` if it cannot be reached.
+ *
+ * @param around how many entries are read before the vote's first, and after its last
+ */
+export async function searchLog(
+  proposalId: string,
+  { checkpoint, entries }: { checkpoint: Checkpoint; entries: Entries },
+  findings: Findings,
+  onProgress: (part: number) => void,
+  around = AROUND,
+): Promise<boolean> {
+  const live = await fetchCheckpoint();
+  const fault = (await fetchLogKey(live)) === null ? "signature" : await continueLog(live);
+  findings.require(fault === null, fault ?? "forked");
+  const isOfLog = (await compareCheckpoints(checkpoint, live)) === null;
+  // A cache may have an older checkpoint than the archive.
+  const newest = live.size < checkpoint.size ? checkpoint : live;
+  const from = reliesOnFormat1(findings) ? 0 : Math.max(0, entries.span[0] - around);
+  const to = Math.min(newest.size, entries.span[1] + around);
+  if (findings.require(isOfLog, "not-in-log") && newest.size > 0) {
+    await search(proposalId, entries, newest, [from, to], findings, onProgress).catch((problem) =>
+      problem instanceof Problem && problem.status === 404 ? findings.require(false, "stale") : Promise.reject(problem),
+    );
+  }
+  return from === 0 && to === newest.size;
+}
+
+/** Such a vote must be older than the entry that begins the second format. */
+const reliesOnFormat1 = ({ limits }: Findings) => limits.has("replaced") || limits.has("invitees");
+
+async function search(
+  proposalId: string,
+  { gaps, span: [first, end] }: Entries,
+  { size, root }: Checkpoint,
+  [from, to]: [number, number],
+  findings: Findings,
+  onProgress: (part: number) => void,
+): Promise<void> {
+  const tiles = new Tiles(size);
+  const change = toHex(await entryOf(NO_PROPOSAL, fromHex(await sha256Hex("rechain-dao log format 2"))));
+  const leaf = async (position: number) => {
+    const entry = await tiles.entry(position);
+    findings.require(toHex(entry) !== toHex(await entryOf(proposalId, entry.slice(0, 32))), "left-out");
+    findings.require(!(position < first && reliesOnFormat1(findings) && toHex(entry) === change), "dropped");
+    onProgress((position - from) / (to - from));
+    return leafHash(entry);
+  };
+  /** Reads the entries of a range, and ties them to the root with the hashes of all others. */
+  const read = async (start: number, stop: number) => {
+    const known = (left: number, right: number) =>
+      right <= start || left >= stop ? tiles.subtree(left, right) : right - left === 1 ? leaf(left) : null;
+    findings.require(start >= stop || toBase64(await rootOf(0, size, known)) === root, "entries");
+  };
+  await read(from, first);
+  for (const gap of gaps) {
+    const found = await rootOf(gap.from, gap.to, (start, stop) => (stop - start === 1 ? leaf(start) : null));
+    findings.require(toBase64(found) === gap.root, "entries");
+  }
+  await read(end, to);
+}

@@ -1,0 +1,12 @@
+import { Findings } from "./findings";
+import type { Verification } from "./verify-vote";
+
+/** Ties an archive to a fingerprint that its reader has from elsewhere. */
+export function withKey(verified: Verification, fingerprint: string): Verification {
+  if (verified.read?.signer === fingerprint) {
+    return { ...verified, anchor: verified.anchor ?? "key" };
+  }
+  const findings = new Findings();
+  findings.require(false, "other-key");
+  return { ...verified, findings };
+}

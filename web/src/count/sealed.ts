@@ -1,0 +1,37 @@
+// Decides a secret vote from its turnout, if its totals must stay encrypted.
+import type { CastTotals, Decision } from "./decide";
+import type { CountInput, ResultDocument } from "./model";
+import { Ratio } from "./ratio";
+import { checkQuorum } from "./thresholds";
+
+type Vote = Pick<CountInput, "rules" | "eligible">;
+
+/** The choices are unknown, so all weight counts for whatever the quorum measures. */
+function quorumOf(vote: Vote, cast: CastTotals) {
+  const all = Ratio.of(cast.weight);
+  const quorum = checkQuorum(vote, {
+    inFavour: all,
+    against: all,
+    vetoing: Ratio.ZERO,
+    abstaining: Ratio.ZERO,
+    ...cast,
+  });
+  return { quorum, isMissed: !quorum.holds && quorum.base !== "AGAINST" && !vote.rules.survey };
+}
+
+export function staysSealed(vote: Vote, cast: CastTotals): boolean {
+  return cast.ballots < BigInt(vote.rules.leastBallots ?? 1) || quorumOf(vote, cast).isMissed;
+}
+
+export function decideSealed(vote: CountInput, cast: CastTotals): Decision & Pick<ResultDocument, "sealed"> {
+  const { quorum, isMissed } = quorumOf(vote, cast);
+  const cannotObject = vote.system === "optimistic" && !quorum.holds;
+  const outcome = vote.rules.survey ? "SURVEY_DONE" : cannotObject ? "SUCCEEDED" : "NO_QUORUM";
+  return {
+    quorum,
+    outcome,
+    winners: outcome === "SUCCEEDED" ? [1] : [],
+    tied: [],
+    sealed: isMissed ? "QUORUM" : "FEW_BALLOTS",
+  };
+}

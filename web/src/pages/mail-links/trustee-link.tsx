@@ -1,0 +1,46 @@
+import { useEffect, useState } from "preact/hooks";
+import { Problem } from "../../api/problem";
+import { Field } from "../../components/form/field";
+import { Form } from "../../components/form/form";
+import { Page } from "../../components/page/page";
+import { messages } from "../../i18n/messages";
+import { kept } from "../../secret/device-store";
+import { beginsWith, keepSheet, readSheet } from "../../secret/sheet";
+
+const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
+
+/**
+ * The page behind the QR code of a recovery sheet. It sends nothing. Anyone can make such a link, so it keeps the sheet
+ * only for someone who has its code on paper.
+ */
+export default function TrusteeLinkPage() {
+  const [sheet] = useState(() => readSheet(location.href));
+  const [isKept, setKept] = useState(false);
+  useEffect(() => history.replaceState(history.state, "", location.pathname), []);
+  if (sheet === null) {
+    return <Page title={text("link.broken")} lead={text("link.broken.lead")} narrow />;
+  }
+  const confirm = async ({ start = "" }) => {
+    if (!beginsWith(sheet.code, start)) {
+      throw new Problem("malformed-request", 400, "", [{ field: "start", rule: "", message: text("link.wrong") }]);
+    }
+    keepSheet(sheet);
+    setKept(true);
+  };
+  const [askedAt] = kept("asked-at");
+  return isKept ? (
+    <Page key="kept" title={text("link")} lead={text("link.lead")} narrow>
+      {askedAt && (
+        <a class="button primary" href={askedAt}>
+          {text("link.go-on")}
+        </a>
+      )}
+    </Page>
+  ) : (
+    <Page title={text("link.ask")} lead={text("link.ask.lead")} narrow>
+      <Form action={text("code.use")} onSubmit={confirm}>
+        <Field name="start" label={text("link.start")} dir="ltr" autocomplete="off" spellcheck={false} required />
+      </Form>
+    </Page>
+  );
+}

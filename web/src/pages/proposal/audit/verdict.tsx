@@ -1,0 +1,65 @@
+import { formatFingerprint } from "../../../audit/log/note";
+import type { Verification } from "../../../audit/verify/verify-vote";
+import { Notice } from "../../../components/page/notice";
+import type { ResultDocument } from "../../../count/model";
+import { messages } from "../../../i18n/messages";
+import { formatWeight } from "../../../i18n/weights";
+import { Discrepancies } from "./discrepancies";
+import { FindingList, Hash } from "./findings";
+
+const text = messages<typeof import("../../../i18n/check.en.json")>("check");
+
+/** The one verdict on a result, what it rests on, and what it leaves open. */
+export function Verdict({ result, findings, read, anchor }: Verification & { result: ResultDocument }) {
+  if (read === null || findings.wrong.size > 0) {
+    return <Discrepancies verdict={text("failed")} findings={findings} />;
+  }
+  const { isLogged, scale, secret, admitted, signer, others } = read;
+  const limits = [...findings.limits];
+  const verdict = !isLogged
+    ? "unlogged"
+    : anchor === null
+      ? "unconfirmed"
+      : limits.length > 0
+        ? "limited"
+        : anchor === "key"
+          ? "verified.key"
+          : "verified";
+  const isProved = verdict.startsWith("verified");
+  const { ballots, weight } = result.cast;
+  const counted = [
+    { title: text("count.sum", { count: Number(ballots), weight: formatWeight(weight, scale) }) },
+    ...(secret ? [{ title: text(secret.totals ? "encrypted" : "encrypted.sealed") }] : []),
+    { title: text("count.result") },
+  ];
+  const logged = [
+    { title: text("wording"), more: <Hash of={result.rulesHash} /> },
+    { title: text("electorate"), more: <Hash of={result.electorateRoot} /> },
+    { title: text("ballots") },
+    { title: text("result"), more: <Hash of={read.resultHash} /> },
+    { title: text("signed"), more: <Hash of={signer && formatFingerprint(signer)} /> },
+  ];
+  return (
+    <div class="stack">
+      <Notice icon={isProved ? "check" : "alert"} tone={isProved ? "good" : "info"}>
+        <p>
+          <strong>{text(verdict)}</strong>
+        </p>
+        {limits.map((limit) => (
+          <p key={limit}>{text(`limit.${limit}`)}</p>
+        ))}
+        {((isLogged && anchor === "key") || anchor === "part-of-log") && <p>{text(`anchor.${anchor}`)}</p>}
+      </Notice>
+      <FindingList of={[...(isLogged && anchor ? logged : []), ...counted].map((one) => ({ ...one, isRight: true }))} />
+      {admitted.count > 0 && (
+        <p>{text("admitted", { number: admitted.count, weight: formatWeight(admitted.weight, scale) })}</p>
+      )}
+      {read.group && (
+        <p>
+          {text("group")} <Hash of={formatFingerprint(read.group)} />
+        </p>
+      )}
+      {others.length > 0 && <p>{text("others", { names: others.slice(0, 10).join(", ") })}</p>}
+    </div>
+  );
+}

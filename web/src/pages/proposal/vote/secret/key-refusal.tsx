@@ -1,0 +1,18 @@
+import { Notice } from "../../../../components/page/notice";
+import { messages } from "../../../../i18n/messages";
+import type { KeyRefusedError } from "../../../../secret/election-key";
+import { EarlierCheckpoint } from "../../audit/discrepancies";
+
+const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
+const checkText = messages<typeof import("../../../../i18n/check.en.json")>("check");
+
+/** Tells a voter why the device has not encrypted the choice, and what to do. */
+export default function KeyRefusal({ error: { fault } }: { error: KeyRefusedError }) {
+  return (
+    <Notice tone="danger">
+      <p>{text(fault ? "key.log" : "key.refused")}</p>
+      {fault && <p>{checkText(`wrong.${fault}`)}</p>}
+      {fault && <EarlierCheckpoint />}
+    </Notice>
+  );
+}

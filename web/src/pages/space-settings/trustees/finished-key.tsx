@@ -1,0 +1,60 @@
+import { useEffect, useState } from "preact/hooks";
+import { formatFingerprint } from "../../../audit/log/note";
+import { Disclosure } from "../../../components/page/disclosure";
+import { Notice } from "../../../components/page/notice";
+import { messages } from "../../../i18n/messages";
+import { PrintedSheet } from "../../../secret/printed-sheet";
+import type { Place } from "../../../secret/trustee-code";
+import { TrusteeMemory } from "../../../secret/trustee-memory";
+import { groupFingerprint } from "../../../secret/trustees";
+
+const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
+
+interface Props {
+  spaceName: string;
+  code: string;
+  /** The group as the platform shows it now. */
+  shownAs: Pick<Place, "size" | "threshold" | "certificates">;
+}
+
+/** After the ceremony: the characters that this device has signed, to compare with the others, and the whole sheet. */
+export function FinishedKey({ spaceName, code, shownAs: { size, threshold, certificates } }: Props) {
+  const { group, logKey } = new TrusteeMemory(code);
+  const [shown, setShown] = useState(group);
+  useEffect(() => void groupFingerprint(certificates.map((one) => JSON.parse(one))).then(setShown), [certificates]);
+  // The characters stand for the certificates, and each of these names the size and the threshold.
+  const isSameSize =
+    certificates.length === size &&
+    certificates.every((one) => JSON.parse(JSON.parse(one).message).context.threshold === threshold);
+  return (
+    <>
+      {!isSameSize || (group && group !== shown) ? (
+        <Notice tone="danger">{text("other-group")}</Notice>
+      ) : (
+        <Notice icon="check" tone="good">
+          {text("code.here")}
+        </Notice>
+      )}
+      {group && (
+        <>
+          <p>{text("fingerprint")}</p>
+          <p>
+            {text("group")}{" "}
+            <code class="trustee-code" dir="ltr">
+              {formatFingerprint(group)}
+            </code>
+          </p>
+          {logKey && (
+            <p>
+              {text("log-key")}{" "}
+              <code class="trustee-code" dir="ltr">
+                {formatFingerprint(logKey)}
+              </code>
+            </p>
+          )}
+        </>
+      )}
+      <Disclosure title={text("sheet.whole")}>{() => <PrintedSheet spaceName={spaceName} code={code} />}</Disclosure>
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+import type { ShownVote } from "../../audit/verify/records";
+import { Disclosure } from "../../components/page/disclosure";
+import { Section } from "../../components/page/page";
+import { decidedBy } from "../../count/decided-by";
+import { formatDate } from "../../i18n/dates";
+import { messages } from "../../i18n/messages";
+import type { WeightScale } from "../../i18n/weights";
+import { ResultView } from "../../results/result-view";
+import { VoteRules } from "../../rules/vote-rules";
+
+const text = messages<typeof import("../../i18n/check.en.json")>("check");
+
+/** The vote that an archive has. Its text is shown as it was written, because its files are not in the archive. */
+export default function ArchivedVote({
+  vote: { title, body, rules, result },
+  scale,
+}: {
+  vote: ShownVote;
+  scale: WeightScale;
+}) {
+  return (
+    <Section title={text("file.vote")}>
+      <div class="card stack">
+        <h3 dir="auto">{title}</h3>
+        <p class="quiet small">{text("file.ended", { date: formatDate(new Date(result.endsAt)) })}</p>
+        <ResultView result={result} rules={rules} decidedBy={decidedBy(result)} scale={scale} />
+        <Disclosure title={text("file.text")}>
+          {() => (
+            <p class="as-written" dir="auto">
+              {body}
+            </p>
+          )}
+        </Disclosure>
+        <Disclosure title={text("file.rules")}>
+          {() => <VoteRules system={result.system} rules={rules} scale={scale} />}
+        </Disclosure>
+      </div>
+    </Section>
+  );
+}

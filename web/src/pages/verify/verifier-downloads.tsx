@@ -1,0 +1,25 @@
+import { Section } from "../../components/page/page";
+import { Icon } from "../../components/picture/icon";
+import { messages } from "../../i18n/messages";
+
+const text = messages<typeof import("../../i18n/check.en.json")>("check");
+
+/** Offers the verifiers that run without the platform. */
+export function VerifierDownloads() {
+  return (
+    <Section title={text("tools")}>
+      <div class="stack">
+        <p>{text("tools.hint")}</p>
+        <div class="row">
+          {(["html", "jar"] as const).map((kind) => (
+            <a key={kind} class="button" href={`/downloads/dao-verify.${kind}`} download>
+              <Icon name="download" />
+              {text(`tools.${kind}`)}
+            </a>
+          ))}
+        </div>
+        <code class="hash" dir="ltr">{`java -jar dao-verify.jar archive.zip --log ${location.origin}`}</code>
+      </div>
+    </Section>
+  );
+}

@@ -1,0 +1,90 @@
+// Ties the key and the options that a voter is handed to the public log, and the key to those who hold it.
+import type { Schemas } from "../api/types";
+import { faultOf, fetchInclusion, type Inclusion } from "../audit/log/inclusion";
+import type { LogFault } from "../audit/log/remembered";
+import { sha256Hex } from "../audit/sha256";
+import { ensure } from "./curve";
+import type { Election, SecretVote } from "./election";
+import { checkTrustees } from "./trustees";
+
+/** A vote as the voter reads it. */
+export type WordedVote = SecretVote & { title: string; body: string };
+
+/** The trustees whom the key needs beside the server. */
+export interface KeyHolders {
+  needed: number;
+  all: number;
+  fingerprint: string;
+}
+
+/** The device does not encrypt to the key that it was handed. */
+export class KeyRefusedError extends Error {
+  /** @param fault set if the log does not continue the one that this browser remembers */
+  constructor(readonly fault: LogFault | null) {
+    super("The key of the vote is not the one in the public log");
+    this.name = "KeyRefusedError";
+  }
+}
+
+/** The record of a vote that has just opened gets its proof about a second later. */
+const PROOF_DELAYS = [1000, 1000, 2000];
+
+/** Null if the server alone holds the key. */
+export async function checkElectionKey(
+  vote: WordedVote,
+  election: Election,
+  { setup, trustees, published }: Schemas["BallotCredential"],
+): Promise<KeyHolders | null> {
+  const [checked] = await Promise.all([
+    holdersIn(vote.id, election, setup, trustees),
+    checkWording(vote, published),
+  ]).catch(() => Promise.reject(new KeyRefusedError(null)));
+  const inclusions = await Promise.all(
+    [setup, published].map(async (record) => awaitInclusion(vote.id, await sha256Hex(record))),
+  );
+  for (const inclusion of inclusions) {
+    const fault = inclusion ? await faultOf(inclusion) : "entries";
+    if (fault !== null) {
+      throw new KeyRefusedError(fault === "entries" || fault === "signature" ? null : fault);
+    }
+  }
+  return checked;
+}
+
+/** An election has only the numbers of the options. */
+async function checkWording({ title, body, choices }: WordedVote, published: string): Promise<void> {
+  const record = JSON.parse(published);
+  const logged = [record.kind, record.title, record.bodyHash, record.choices];
+  ensure(
+    JSON.stringify(logged) === JSON.stringify(["PUBLISHED", title, await sha256Hex(body), choices]),
+    "the log has another text or other options",
+  );
+}
+
+async function holdersIn(
+  proposalId: string,
+  election: Election,
+  setup: string,
+  trustees: string,
+): Promise<KeyHolders | null> {
+  const record = JSON.parse(setup);
+  ensure(
+    record.kind === "SECRET_SETUP" &&
+      record.proposalId === proposalId &&
+      record.electionHash === (await sha256Hex(election.text)) &&
+      record.trusteesHash === (await sha256Hex(trustees)),
+    "the record is of another election",
+  );
+  const [, group] = await checkTrustees(trustees, election.key);
+  return group ? { needed: group.threshold, all: group.keys.length, fingerprint: group.fingerprint } : null;
+}
+
+async function awaitInclusion(proposalId: string, hash: string): Promise<Inclusion | null> {
+  let inclusion = await fetchInclusion(proposalId, hash);
+  for (const delay of PROOF_DELAYS) {
+    inclusion ??= await new Promise((resolve) => setTimeout(resolve, delay)).then(() =>
+      fetchInclusion(proposalId, hash),
+    );
+  }
+  return inclusion;
+}

@@ -1,0 +1,71 @@
+// Writes and reads a trustee's code as the recovery sheet has it: docs/formats/secret-ballots.md.
+import { keep, kept } from "./device-store";
+import { BASE58, base58 } from "./proofs";
+import { TrusteeMemory } from "./trustee-memory";
+
+const BASE32 = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+/** More do not fit into a QR code, and a device opens no vote that ended over 14 days ago. */
+const MAX_OPENED = 10;
+
+/** A code, which is the seed of 22 characters, and what its device knew. */
+export interface Sheet {
+  code: string;
+  facts: readonly string[];
+}
+
+const numberOf = (text: string, digits: string) =>
+  [...text].reduce((so, digit) => so * BigInt(digits.length) + BigInt(digits.indexOf(digit)), 0n);
+
+/** The same number in 26 characters of one case. */
+function inOneCase(code: string): string {
+  const number = numberOf(code, BASE58);
+  return Array.from({ length: 26 }, (_, i) => BASE32[Number((number >> BigInt(5 * (25 - i))) & 31n)]).join("");
+}
+
+export const formatCode = (code: string): string => inOneCase(code).replace(/.{4}(?=.)/g, "$&-");
+
+/** What the QR code has. Browsers do not send what follows the `#`. */
+export function sheetLink(origin: string, code: string): string {
+  const { group, logKey, facts } = new TrusteeMemory(code);
+  const opened = facts.filter((fact) => fact.startsWith("o")).slice(0, MAX_OPENED);
+  return `${origin}/trustee#${[inOneCase(code), group && `g${group}`, logKey && `k${logKey}`, ...opened].filter(Boolean).join(".")}`;
+}
+
+/** Reads a typed code, the link of a sheet, or the whole text of one; null if it has no code. */
+export function readSheet(text: string): Sheet | null {
+  const [, linked, facts = ""] = /\/trustee#([0-9A-Z]{26})((?:\.[gko][0-9a-f]+)*)/.exec(text) ?? [];
+  const code = (linked ?? text)
+    .split(/[\r\n]/)
+    .map(codeIn)
+    .find(Boolean);
+  return code ? { code, facts: facts.split(".").slice(1) } : null;
+}
+
+const digitsIn = (typed: string) =>
+  typed
+    .replace(/[\s\u2010-\u2015-]/g, "")
+    .toUpperCase()
+    .replace(/[IL]/g, "1")
+    .replaceAll("O", "0");
+
+/** Whether someone has typed at least the first four characters of a code. */
+export const beginsWith = (code: string, typed: string): boolean =>
+  digitsIn(typed).length >= 4 && inOneCase(code).startsWith(digitsIn(typed));
+
+function codeIn(line: string): string | null {
+  const typed = line.replace(/[\s\u2010-\u2015-]/g, "");
+  if (/^[1-9A-HJ-NP-Za-km-z]{22}$/.test(typed)) {
+    return typed;
+  }
+  const digits = digitsIn(line);
+  return /^[0-9A-E][0-9A-HJKMNP-TV-Z]{25}$/.test(digits) ? base58(numberOf(digits, BASE32)) : null;
+}
+
+/** Keeps a sheet on this device. Without an account, it is tried for every account that signs in here. */
+export function keepSheet({ code, facts }: Sheet, userId = "guest"): void {
+  keep(`codes/${userId}`, code);
+  new TrusteeMemory(code).restore(facts);
+}
+
+/** The codes that this device has for an account. */
+export const codesOf = (userId: string): string[] => [...kept(`codes/${userId}`), ...kept("codes/guest")];

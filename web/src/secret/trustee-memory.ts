@@ -1,0 +1,59 @@
+// What a trustee's device knows beside the code: the group, the key of the log, and the totals that it has opened.
+// Each fact is a letter and hexadecimal digits, as on the recovery sheet: docs/formats/secret-ballots.md.
+import { keep, kept } from "./device-store";
+
+export class TrusteeMemory {
+  private readonly name: string;
+
+  constructor(code: string) {
+    this.name = `facts/${code}`;
+  }
+
+  /** The newest first. */
+  get facts(): string[] {
+    return kept(this.name);
+  }
+
+  /** The fingerprint of the list of trustees that this code has signed. */
+  get group(): string | undefined {
+    return this.newest("g");
+  }
+
+  get logKey(): string | undefined {
+    return this.newest("k");
+  }
+
+  rememberGroup(fingerprint: string): void {
+    keep(this.name, `g${fingerprint}`);
+  }
+
+  rememberLogKey(fingerprint: string): void {
+    keep(this.name, `k${fingerprint}`);
+  }
+
+  hasOpenedOther(proposalId: string, tallyHash: string): boolean {
+    const own = openedFact(proposalId, tallyHash);
+    return (
+      this.facts.some((fact) => fact.startsWith(own.slice(0, 9)) && fact !== own) ||
+      // Earlier versions of the app keep it by the vote.
+      kept(`opened/${proposalId}`).some((hash) => hash !== tallyHash)
+    );
+  }
+
+  rememberOpened(proposalId: string, tallyHash: string): void {
+    keep(this.name, openedFact(proposalId, tallyHash));
+  }
+
+  /** Takes the facts of a sheet. The device's own group and key are newer, and stay. */
+  restore(facts: readonly string[]): void {
+    for (const fact of facts.filter((one) => one.startsWith("o") || this.newest(one.charAt(0)) === undefined)) {
+      keep(this.name, fact);
+    }
+  }
+
+  private newest(letter: string): string | undefined {
+    return this.facts.find((fact) => fact.startsWith(letter))?.slice(1);
+  }
+}
+
+const openedFact = (proposalId: string, tallyHash: string) => `o${proposalId.slice(28)}${tallyHash.slice(0, 32)}`;
