@@ -58,7 +58,7 @@ const routes: Route[] = [
   {
     path: "/p/:id",
     load: () => import("./pages/proposal/proposal"),
-    messages: ["proposal", "roles", "rules"],
+    messages: ["proposal", "rules"],
     prefetch: prefetchProposal,
   },
   { path: "/p/:id/auditor", load: () => import("./pages/verify/auditor"), messages: ["check"] },
@@ -76,7 +76,7 @@ const routes: Route[] = [
   {
     path: "/s/:slug/begin",
     load: () => import("./pages/spaces/space-onboarding/space-onboarding"),
-    messages: ["account", "roles", "space-onboarding"],
+    messages: ["account", "space-onboarding"],
   },
   {
     path: "/s/:slug/log",

@@ -84,7 +84,10 @@ it("proves each ballot of a running vote, and no other", async () => {
   }
   expect(await place(9)).toBe("unlogged");
   log.add("ours", await labelHash(receiptOf(8)));
-  expect(await place(8)).toBe("logged");
+  expect(await place(8), "a label after its ballot").toBe("unlabelled");
+  log.add("ours", await labelHash(receiptOf(20)));
+  log.add("ours", hashOf(20));
+  expect(await place(20)).toBe("logged");
   expect(findings.wrong.size).toBe(0);
 
   const proofOfAnother = log.at(`/log/proof/ours/${hashOf(0)}`);
