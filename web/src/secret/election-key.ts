@@ -1,6 +1,7 @@
 // Ties the key and the options that a voter is handed to the public log, and the key to those who hold it.
 import type { Schemas } from "../api/types";
 import { faultOf, fetchInclusion, type Inclusion } from "../audit/log/inclusion";
+import { formatFingerprint } from "../audit/log/note";
 import type { LogFault } from "../audit/log/remembered";
 import { sha256Hex } from "../audit/sha256";
 import { ensure } from "./curve";
@@ -76,7 +77,9 @@ async function holdersIn(
     "the record is of another election",
   );
   const [, group] = await checkTrustees(trustees, election.key);
-  return group ? { needed: group.threshold, all: group.keys.length, fingerprint: group.fingerprint } : null;
+  return group
+    ? { needed: group.threshold, all: group.keys.length, fingerprint: formatFingerprint(group.fingerprint) }
+    : null;
 }
 
 async function awaitInclusion(proposalId: string, hash: string): Promise<Inclusion | null> {

@@ -36,7 +36,7 @@ export function PrintedSheet({ spaceName, code, children }: Props) {
       formatCode(code),
       text("sheet.hint"),
       ...known.map((pair) => pair.join(" ")),
-      text("sheet.when"),
+      text("sheet.when", { address: location.host }),
       link,
     ];
     saveFile(new File([`${lines.join("\n\n")}\n`], `${text("sheet.file")}-${handle}.txt`, { type: "text/plain" }));
@@ -52,7 +52,7 @@ export function PrintedSheet({ spaceName, code, children }: Props) {
         <code class="trustee-code" dir="ltr">
           {formatCode(code)}
         </code>
-        <p>{text("sheet.when")}</p>
+        <p>{text("sheet.when", { address: location.host })}</p>
         <QrCode value={link} label={text("sheet.qr")} />
         {known.map(([label, digits]) => (
           <p key={label} class="small">

@@ -81,6 +81,7 @@ it("checks an archive from the disk without an account, and also offline with th
   await expectAccessible(page);
 
   const verifier = await download("link", "This page, for use offline");
+  expect(verifier).toMatch(/dao-verify\.html$/);
   await page.context().setOffline(true);
   await page.goto(pathToFileURL(verifier).href);
   await page.getByLabel("The archive of the vote").setInputFiles(archive);
@@ -91,6 +92,7 @@ it("checks an archive from the disk without an account, and also offline with th
   await page.getByLabel("Fingerprint of the platform’s key").fill(log.fingerprint.toUpperCase());
   await press(page, "Compare the key");
   await page.getByText("Verified: the platform has signed this vote").waitFor();
+  await page.getByText("This is the key that has signed the archive.").waitFor();
 });
 
 it("lists who could vote below the result", async () => {

@@ -57,7 +57,7 @@ export function MarkdownFileLink({ of, note, name, children }: FileProps) {
     <Removed />
   ) : (
     <>
-      <a class="file" href={address ? address.path + address.query : undefined} download>
+      <a class="file" href={address ? address.path + address.query : undefined} download="">
         <Icon name="download" />
         <span>
           {children}

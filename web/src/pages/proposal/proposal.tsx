@@ -25,10 +25,14 @@ import { isLinkToVote, JumpToVoteButton, SignInToVote, VoteAnchor } from "./vote
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-const ActionsSection = lazy(() => import("./actions/actions-section"), ["actions"], <ReservedSpace />);
+const ActionsSection = lazy(() => import("./actions/actions-section"), ["actions", "roles"], <ReservedSpace />);
 const SignaturesSection = lazy(() => import("./signatures"), ["roles"], <ReservedSpace />);
 const TurnoutLink = lazy(() => import("./turnout/turnout-link"), ["turnout"], null);
-const VersionHistory = lazy(() => import("./versions/version-history"), ["versions", "actions"], <ReservedSpace />);
+const VersionHistory = lazy(
+  () => import("./versions/version-history"),
+  ["versions", "actions", "roles"],
+  <ReservedSpace />,
+);
 const Discussion = lazy(() => import("./discussion/discussion"), ["discussion"], <ReservedSpace />);
 
 /** The page of one proposal: its text, vote, actions, timeline and discussion. */

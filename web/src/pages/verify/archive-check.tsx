@@ -63,10 +63,12 @@ export function ArchiveCheck({ source, isOfLog }: Props) {
     <>
       <Section title={text("file.verdict")}>
         <div class="stack">
+          <h3 dir="auto">{vote.title}</h3>
           <div role="status">
             <Verdict result={vote.result} {...(key === null ? verified : withKey(verified, key))} />
           </div>
           {isSound && <KeyForm onKey={setKey} />}
+          <p role="status">{isSound && key !== null && !isOtherKey && text("key.same")}</p>
         </div>
       </Section>
       {isSound && !isOtherKey && <ArchivedVote vote={vote} scale={verified.read?.scale ?? {}} />}

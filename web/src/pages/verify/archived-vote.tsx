@@ -12,7 +12,7 @@ const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
 /** The vote that an archive has. Its text is shown as it was written, because its files are not in the archive. */
 export default function ArchivedVote({
-  vote: { title, body, rules, result },
+  vote: { body, rules, result },
   scale,
 }: {
   vote: ShownVote;
@@ -21,7 +21,6 @@ export default function ArchivedVote({
   return (
     <Section title={text("file.vote")}>
       <div class="card stack">
-        <h3 dir="auto">{title}</h3>
         <p class="quiet small">{text("file.ended", { date: formatDate(new Date(result.endsAt)) })}</p>
         <ResultView result={result} rules={rules} decidedBy={decidedBy(result)} scale={scale} />
         <Disclosure title={text("file.text")}>

@@ -12,13 +12,13 @@ export function VerifierDownloads() {
         <p>{text("tools.hint")}</p>
         <div class="row">
           {(["html", "jar"] as const).map((kind) => (
-            <a key={kind} class="button" href={`/downloads/dao-verify.${kind}`} download>
+            <a key={kind} class="button" href={`/downloads/dao-verify.${kind}`} download={`dao-verify.${kind}`}>
               <Icon name="download" />
               {text(`tools.${kind}`)}
             </a>
           ))}
         </div>
-        <code class="hash" dir="ltr">{`java -jar dao-verify.jar archive.zip --log ${location.origin}`}</code>
+        <code class="hash" dir="ltr">{`java -jar dao-verify.jar "archive-….zip" --log ${location.origin}`}</code>
       </div>
     </Section>
   );

@@ -7,7 +7,6 @@ import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
 import { isSealed } from "./ballot-spec";
-import { checkedKey } from "./cast/checked-key";
 import { LiveTally } from "./live-tally";
 import { MyVote } from "./my-vote";
 import { UpcomingVote } from "./upcoming-vote";
@@ -81,7 +80,6 @@ function VotePhase({ proposal }: Props) {
 
 /** The tally appears only after the ballot above it, to avoid layout shift. */
 function OpenVote({ proposal, live }: Props & { live: ReturnType<typeof useLiveTally> }) {
-  const key = useStore(checkedKey);
   const [isReady, setReady] = useState(false);
   const [revision, setRevision] = useState(0);
   const isSecret = !!proposal.rules?.secret;
@@ -91,11 +89,7 @@ function OpenVote({ proposal, live }: Props & { live: ReturnType<typeof useLiveT
       <MyVote proposal={proposal} onReady={() => setReady(true)} onCast={setRevision} />
       {isKnown &&
         (isSecret ? (
-          <SecretTurnout
-            key={`turnout ${revision}`}
-            id={proposal.id}
-            group={key?.id === proposal.id ? key.holders?.fingerprint : undefined}
-          />
+          <SecretTurnout key={`turnout ${revision}`} id={proposal.id} />
         ) : (
           <LiveTally proposal={proposal} live={live} />
         ))}

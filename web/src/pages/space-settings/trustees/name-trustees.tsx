@@ -6,6 +6,7 @@ import { Select } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
 import { SearchField } from "../../../components/list/search-field";
 import { usePreviousWhileLoading } from "../../../components/loading/await";
+import { PersonName } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
@@ -58,7 +59,9 @@ export function NameTrustees({ spaceId, replacing, onNamed }: Props) {
   };
   return (
     <div class="stack">
-      <p>{text(replacing ? "replace.hint" : "name.hint")}</p>
+      <p>
+        {replacing ? text.with("replace.hint", { name: <PersonName id={replacing.replaced} /> }) : text("name.hint")}
+      </p>
       <SearchField label={text("name.search")} value={q} onSearch={setQ} />
       <Form
         action={text(replacing ? "replace.send" : "name.send")}

@@ -38,6 +38,12 @@ export function BallotFacts({ proposal, weight }: Props) {
             {text("fact.secret")}{" "}
             {holders ? text("fact.secret.trustees", holders) : secret && text("fact.secret.server")}{" "}
             {text("fact.secret.totals")} {text("fact.secret.audit")}
+            {secret?.holders && (
+              <>
+                {" "}
+                {text("fact.secret.group")} <code class="hash">{secret.holders.fingerprint}</code>
+              </>
+            )}
           </span>
         </li>
       ) : (

@@ -1,13 +1,12 @@
 import { useGet } from "../../../../api/queries";
-import { formatFingerprint } from "../../../../audit/log/note";
 import { Section } from "../../../../components/page/page";
 import { ProgressBar } from "../../../../components/picture/progress-bar";
 import { messages } from "../../../../i18n/messages";
 
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
 
-/** All that can be known of a secret vote while it is open. `group` is the fingerprint of its trustees. */
-export default function SecretTurnout({ id, group }: { id: string; group: string | undefined }) {
+/** All that can be known of a secret vote while it is open. */
+export default function SecretTurnout({ id }: { id: string }) {
   const { data } = useGet("/api/v1/proposals/{id}/secret", { path: { id } });
   const sentence = data && text("turnout", { ballots: data.ballots, voters: data.voters });
   return (
@@ -18,11 +17,6 @@ export default function SecretTurnout({ id, group }: { id: string; group: string
           <p>{sentence}</p>
           <ProgressBar label={sentence} part={BigInt(data.ballots)} whole={BigInt(data.voters)} />
           <p class="quiet small">{text("turnout.hint")}</p>
-          {group && (
-            <p class="quiet small">
-              {text("group")} <code class="hash">{formatFingerprint(group)}</code>
-            </p>
-          )}
         </div>
       </Section>
     )
