@@ -135,7 +135,7 @@ it("reads what it wrote", async () => {
 it("notes how each attempt went, by template and not by address", async () => {
   const noted = (globalThis.telemetry = [] as TelemetryEvent[]);
   const stored = json(200, {}, { "Dao-Stored-At": "2026-12-24T18:00:00Z" });
-  answers = [lost, problem(503, "unavailable"), json(200, {}), problem(404, "not-found"), stored];
+  answers = [lost, problem(503, "unavailable"), json(200, { id: "1" }), problem(404, "not-found"), stored];
 
   await api.get("/api/v1/proposals/{id}", { path: { id: "1" } });
   await expect(api.get("/api/v1/proposals/{id}", { path: { id: "2" } })).rejects.toMatchObject({ status: 404 });
