@@ -7,7 +7,11 @@ export function leafHash(content: string | Uint8Array): Promise<Hash> {
   return digest(concat(LEAF, typeof content === "string" ? new TextEncoder().encode(content) : content));
 }
 
+/** Throws for other lengths, with which a proof could move the border between the two. */
 export function nodeHash(left: Hash, right: Hash): Promise<Hash> {
+  if (left.length !== 32 || right.length !== 32) {
+    throw new SyntaxError("A hash does not have 32 bytes");
+  }
   return digest(concat(NODE, left, right));
 }
 

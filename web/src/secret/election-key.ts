@@ -1,5 +1,6 @@
 // Ties the key and the options that a voter is handed to the public log, and the key to those who hold it.
 import type { Schemas } from "../api/types";
+import { canonicalJson } from "../audit/canonical-json";
 import { faultOf, fetchInclusion, type Inclusion } from "../audit/log/inclusion";
 import { formatFingerprint } from "../audit/log/note";
 import type { LogFault } from "../audit/log/remembered";
@@ -9,7 +10,7 @@ import type { Election, SecretVote } from "./election";
 import { checkTrustees } from "./trustees";
 
 /** A vote as the voter reads it. */
-export type WordedVote = SecretVote & { title: string; body: string };
+export type WordedVote = SecretVote & { title: string; body: string; endsAt: string };
 
 /** The trustees whom the key needs beside the server. */
 export interface KeyHolders {
@@ -53,12 +54,17 @@ export async function checkElectionKey(
 }
 
 /** An election has only the numbers of the options. */
-async function checkWording({ title, body, choices }: WordedVote, published: string): Promise<void> {
+async function checkWording({ title, body, choices, rules, endsAt }: WordedVote, published: string): Promise<void> {
   const record = JSON.parse(published);
   const logged = [record.kind, record.title, record.bodyHash, record.choices];
   ensure(
     JSON.stringify(logged) === JSON.stringify(["PUBLISHED", title, await sha256Hex(body), choices]),
     "the log has another text or other options",
+  );
+  const latestEnd = Date.parse(record.endsAt) + Number(rules.ending?.extensionSeconds ?? 0) * 1000;
+  ensure(
+    record.rulesHash === (await sha256Hex(canonicalJson(rules))) && Date.parse(endsAt) <= latestEnd,
+    "the log has other rules or an earlier end",
   );
 }
 

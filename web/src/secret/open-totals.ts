@@ -35,7 +35,9 @@ export async function checkOpening(
   const result = JSON.parse(await (await Archive.open(zip)).text("result.json"));
   // The whole log: anywhere in it, the same vote could stand with more ballots.
   const { findings, read } = await verifyVote(zip, { ...vote, outcome: "TALLYING", result }, onProgress, Infinity);
-  if (!read?.secret || read.signer === null || findings.wrong.size > 0) {
+  // A share has the key of the log only since its second format.
+  const posesAsOld = findings.reliesOnFormat1 && share.logKey !== undefined;
+  if (posesAsOld || !read?.secret || read.signer === null || findings.wrong.size > 0) {
     const isOtherLog = (["forked", "stale", "restored"] as const).some((kind) => findings.wrong.has(kind));
     return { refusal: isOtherLog ? "log" : "checks" };
   }

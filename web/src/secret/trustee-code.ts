@@ -92,6 +92,9 @@ export class TrusteeKeys {
     }
     const key = write(ofBase(share));
     ensure((this.memory.logKey ?? logKey) === logKey, "this code has finished under another key of the log");
+    // The proof of a second share could stand as the server's, and cancel this trustee's part of the key.
+    ensure(this.memory.logKey === undefined || this.memory.shareKey === key, "this code has made another share");
+    this.memory.rememberShareKey(key);
     this.memory.rememberLogKey(logKey);
     return JSON.stringify({
       private_key: await this.send(ofBase(this.receiving), { log_key: logKey, decryption_key: String(share) }),

@@ -23,6 +23,15 @@ export class TrusteeMemory {
     return this.newest("k");
   }
 
+  /** The public key of the share that this device has made. It is not on the sheet. */
+  get shareKey(): string | undefined {
+    return kept(`${this.name}/share`)[0];
+  }
+
+  rememberShareKey(key: string): void {
+    keep(`${this.name}/share`, key);
+  }
+
   rememberGroup(fingerprint: string): void {
     keep(this.name, `g${fingerprint}`);
   }

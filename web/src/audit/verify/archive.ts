@@ -1,5 +1,5 @@
 // Reads the files of a vote's archive: as it was downloaded, unpacked, or packed again. See docs/formats/archive.md.
-import { listZip, type PackedFile } from "./zip";
+import { baseName, listZip, type PackedFile } from "./zip";
 
 const NAMES =
   /^((vote|result)\.json|(keys|checkpoint|consistency|entries|inclusion|credentials)\.txt|(records|electorate|flows|ballots|replaced)\.jsonl|election\.bel|readme\.html)$/;
@@ -12,6 +12,17 @@ const MAX_LINE = 4 * 2 ** 20;
 /** A ZIP file, or the files of a folder. */
 export type ArchiveSource = Blob | readonly File[];
 
+const countStrings = (json: string) => json.replace(/\\./g, "").split('"').length;
+
+/** Refuses a name that an object has twice, because programs differ in which of its values they take. */
+export function parseJson(json: string): ReturnType<typeof JSON.parse> {
+  const value = JSON.parse(json);
+  if (countStrings(JSON.stringify(value)) !== countStrings(json)) {
+    throw new SyntaxError("An object has a name twice");
+  }
+  return value;
+}
+
 /** What cannot be read throws. */
 export class Archive {
   private readonly files = new Map<string, PackedFile>();
@@ -20,7 +31,7 @@ export class Archive {
 
   private constructor(all: readonly PackedFile[]) {
     for (const file of all) {
-      const name = file.name.replace(/^.*[/\\]/s, "").toLowerCase();
+      const name = baseName(file.name);
       // Programs that unpack differ in which of two files they keep.
       if (this.files.has(name)) {
         throw new SyntaxError(`There are two files ${name}`);

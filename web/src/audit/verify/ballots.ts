@@ -6,7 +6,7 @@ import { isEncrypted } from "../../count/model";
 import { canonicalJson } from "../canonical-json";
 import { hasValidHash } from "../receipt";
 import { sha256Hex } from "../sha256";
-import type { Archive } from "./archive";
+import { type Archive, parseJson } from "./archive";
 import { delegatedAfter, type Electorate } from "./electorate";
 import type { Findings } from "./findings";
 import type { Records, ShownVote } from "./records";
@@ -65,7 +65,7 @@ export async function checkBallots(
   let done = 0;
   for await (const line of archive.lines("ballots.jsonl")) {
     onProgress(done++ / counted.size);
-    const ballot: StoredBallot = JSON.parse(line);
+    const ballot: StoredBallot = parseJson(line);
     const { voterId, receipt } = ballot;
     const frozen = electorate.weights.get(voterId);
     if (!receipt || frozen === undefined) {
@@ -106,15 +106,17 @@ async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], propos
   );
 }
 
+const microsOf = (time: string) =>
+  Date.parse(time.replace(/\.\d+/, "")) * 1000 + Math.round(Number(/\.\d+/.exec(time) ?? 0) * 1e6);
+
 function keepsToRules(
   { castAt, revision, choice }: Schemas["Receipt"],
   { rules, result, choices }: ShownVote,
 ): boolean {
-  const at = Date.parse(castAt);
+  const at = microsOf(castAt);
   return (
-    // Times have microseconds, which a date drops.
-    Date.parse(result.startsAt) <= at &&
-    at <= Date.parse(result.endsAt) &&
+    microsOf(result.startsAt) <= at &&
+    at < microsOf(result.endsAt) &&
     (revision === 1 || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&
     (rules.secret ? isEncrypted(choice) : isValidChoice(choice, choices.length, rules))
   );

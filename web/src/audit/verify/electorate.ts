@@ -1,7 +1,7 @@
 // Checks the electorate against its root, and finds the weight that each ballot must have.
 import { leafHash, merkleRoot } from "../merkle";
 import type { Hash } from "../sha256";
-import type { Archive } from "./archive";
+import { type Archive, parseJson } from "./archive";
 import type { Findings } from "./findings";
 import type { Records, ShownVote } from "./records";
 
@@ -34,9 +34,9 @@ export async function checkElectorate(
   const oneVote = 10n ** BigInt(records.scale.weightDecimals);
   let total = 0n;
   for await (const line of archive.lines("electorate.jsonl")) {
-    const { voterId, ownWeight, receivedWeight, sourcesRoot } = JSON.parse(line);
+    const { voterId, ownWeight, receivedWeight, sourcesRoot } = parseJson(line);
     const [own, received] = [BigInt(ownWeight), BigInt(receivedWeight)];
-    findings.require(!weights.has(voterId) && own >= 0n && received >= 0n, "electorate", voterId);
+    findings.require(isNew(voterId, weights) && own >= 0n && received >= 0n, "electorate", voterId);
     findings.require(!rules.oneMemberOneVote || own === 0n || own === oneVote, "electorate", voterId);
     weights.set(voterId, own + received);
     leaves.push(await leafHash(line));
@@ -49,7 +49,7 @@ export async function checkElectorate(
 
   const flows: Flow[] = [];
   for await (const line of archive.lines("flows.jsonl")) {
-    const { ownerId, amount, path } = JSON.parse(line);
+    const { ownerId, amount, path } = parseJson(line);
     const via: string[] = [ownerId, ...path.map(({ delegateId }: { delegateId: string }) => delegateId)];
     const target = via.pop() ?? "";
     findings.require(delegates.has(target) && via.length > 0 && BigInt(amount) >= 0n, "electorate", target);
@@ -66,27 +66,32 @@ export async function checkElectorate(
   }
 
   findings.require(rules.inviteesEligible === true || inviteesOf(records) === 0, "electorate");
-  return { weights, flows, total, size: leaves.length, admitted: admit(weights, delegates, records, findings) };
+  return { weights, flows, total, size: leaves.length, admitted: admit(weights, flows, records, findings) };
 }
+
+/** An id has one spelling only. */
+const isNew = (id: string, known: ReadonlyMap<string, bigint>) => id === id.toLowerCase() && !known.has(id);
 
 const inviteesOf = (records: Records) => Number(records.of("ELECTORATE")[0]?.fields.invitees ?? 0);
 
 /** Passes the weights of invitees, whose leaves are the last ones, to the accounts that have accepted. */
 function admit(
   weights: Map<string, bigint>,
-  delegates: ReadonlyMap<string, unknown>,
+  flows: readonly Flow[],
   records: Records,
   findings: Findings,
 ): Electorate["admitted"] {
   const areMarked = records.of("ELECTORATE")[0]?.fields.invitees !== undefined;
   const open = new Set([...weights.keys()].slice(areMarked ? Math.max(0, weights.size - inviteesOf(records)) : 0));
+  // The ballot of the admitted account would not take a delegated weight back.
+  const inFlows = new Set(flows.flatMap(({ via, target }) => [...via, target]));
   const admitted = { count: 0, weight: 0n };
   for (const { fields } of records.of("INVITEE_ADMITTED")) {
     const [inviteeId, voterId] = [String(fields.inviteeId), String(fields.voterId)];
     const weight = weights.get(inviteeId) ?? 0n;
     if (
       findings.require(
-        open.delete(inviteeId) && !delegates.has(inviteeId) && !weights.has(voterId),
+        open.delete(inviteeId) && !inFlows.has(inviteeId) && isNew(voterId, weights),
         "electorate",
         voterId,
       )

@@ -30,6 +30,7 @@ export async function checkEntries(
       if (next > 0 && next < entries.length) {
         gaps.push({ from, to, root });
       }
+      findings.require(fromBase64(root).length === 32, "entries");
       return fromBase64(root);
     }
     if (to - from > 1) {

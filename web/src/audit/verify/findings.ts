@@ -26,13 +26,18 @@ export type Kind =
   | "receipt-uncounted";
 
 /** What the log of a vote cannot prove. Each has a text `limit.<name>`. */
-export type Limit = "replaced" | "invitees" | "text";
+export type Limit = "replaced" | "invitees" | "decrypted" | "text";
 
 /** Collects the discrepancies that the checks find. */
 export class Findings {
   /** For each kind, the ids of the voters concerned. */
   readonly wrong = new Map<Kind, Set<string>>();
   readonly limits = new Set<Limit>();
+
+  /** Whether the vote passes only because it has the first format of the log. */
+  get reliesOnFormat1(): boolean {
+    return [...this.limits].some((limit) => limit !== "text");
+  }
 
   /** Notes a discrepancy unless `holds`, and returns `holds`. */
   require(holds: boolean, kind: Kind, voterId?: string): boolean {

@@ -1,7 +1,7 @@
 // Compares an archive with the public log, and looks there for entries of the vote that the archive leaves out.
 import { Problem } from "../../api/problem";
-import { type Checkpoint, toBase64 } from "../log/note";
-import { fetchCheckpoint, fetchLogKey, Tiles } from "../log/public-log";
+import { type Checkpoint, signerOf, toBase64 } from "../log/note";
+import { fetchCheckpoint, fetchKeys, Tiles } from "../log/public-log";
 import { compareCheckpoints, continueLog } from "../log/remembered";
 import { entryOf, rootOf } from "../log/tree";
 import { leafHash } from "../merkle";
@@ -20,18 +20,21 @@ const NO_PROPOSAL = "00000000-0000-0000-0000-000000000000";
  */
 export async function searchLog(
   proposalId: string,
-  { checkpoint, entries }: { checkpoint: Checkpoint; entries: Entries },
+  { checkpoint, entries, keys }: { checkpoint: Checkpoint; entries: Entries; keys: readonly string[] },
   findings: Findings,
   onProgress: (part: number) => void,
   around = AROUND,
 ): Promise<boolean> {
   const live = await fetchCheckpoint();
-  const fault = (await fetchLogKey(live)) === null ? "signature" : await continueLog(live);
+  const published = await fetchKeys();
+  const fault = (await signerOf(live, published)) === null ? "signature" : await continueLog(live);
   findings.require(fault === null, fault ?? "forked");
-  const isOfLog = (await compareCheckpoints(checkpoint, live)) === null;
+  const hasItsKeys = keys.every((key) => published.map(withoutName).includes(withoutName(key)));
+  const isOfLog = hasItsKeys && (await compareCheckpoints(checkpoint, live)) === null;
   // A cache may have an older checkpoint than the archive.
   const newest = live.size < checkpoint.size ? checkpoint : live;
-  const from = reliesOnFormat1(findings) ? 0 : Math.max(0, entries.span[0] - around);
+  // Such a vote must be older than the entry that begins the second format.
+  const from = findings.reliesOnFormat1 ? 0 : Math.max(0, entries.span[0] - around);
   const to = Math.min(newest.size, entries.span[1] + around);
   if (findings.require(isOfLog, "not-in-log") && newest.size > 0) {
     await search(proposalId, entries, newest, [from, to], findings, onProgress).catch((problem) =>
@@ -41,8 +44,8 @@ export async function searchLog(
   return from === 0 && to === newest.size;
 }
 
-/** Such a vote must be older than the entry that begins the second format. */
-const reliesOnFormat1 = ({ limits }: Findings) => limits.has("replaced") || limits.has("invitees");
+/** A restore gives a key another name and id. */
+const withoutName = (key: string) => key.split("+").slice(2).join("+");
 
 async function search(
   proposalId: string,
@@ -57,7 +60,7 @@ async function search(
   const leaf = async (position: number) => {
     const entry = await tiles.entry(position);
     findings.require(toHex(entry) !== toHex(await entryOf(proposalId, entry.slice(0, 32))), "left-out");
-    findings.require(!(position < first && reliesOnFormat1(findings) && toHex(entry) === change), "dropped");
+    findings.require(!(position < first && findings.reliesOnFormat1 && toHex(entry) === change), "dropped");
     onProgress((position - from) / (to - from));
     return leafHash(entry);
   };

@@ -148,10 +148,12 @@ async function compare(records: Records, vote: ShownVote, hasEntries: boolean, f
   }
 }
 
-function checkEnd(records: Records, { result, rules: { ending } }: ShownVote, findings: Findings): void {
+function checkEnd(records: Records, { result, rules: { ending, secret } }: ShownVote, findings: Findings): void {
   const last = records.of("END_MOVED").at(-1) ?? records.of("PUBLISHED")[0];
   const moved = Date.parse(result.endsAt) - Date.parse(result.scheduledEndsAt);
   const isAllowed =
-    moved < 0 ? !!(ending?.early || ending?.superQuorum) : moved <= Number(ending?.extensionSeconds ?? 0) * 1000;
+    moved < 0
+      ? !secret && !!(ending?.early || ending?.superQuorum)
+      : moved <= Number(ending?.extensionSeconds ?? 0) * 1000;
   findings.require(isAllowed && (last === undefined || last.fields.endsAt === result.endsAt), "wording");
 }

@@ -5,7 +5,7 @@ import { canonicalJson } from "../canonical-json";
 import { type Checkpoint, parseCheckpoint, signerOf } from "../log/note";
 import { recount } from "../recount";
 import { sha256Hex } from "../sha256";
-import { Archive, type ArchiveSource } from "./archive";
+import { Archive, type ArchiveSource, parseJson } from "./archive";
 import { isPageOf } from "./archive-page";
 import { type Ballots, checkBallots } from "./ballots";
 import { checkElectorate, type Electorate } from "./electorate";
@@ -17,6 +17,7 @@ import { checkRecords, hasResult, type Records, type ShownVote } from "./records
 /** What was read from an archive. */
 export interface VerifiedVote {
   checkpoint: Checkpoint;
+  keys: readonly string[];
   /** The fingerprint of the archive's own key, if that has signed the checkpoint. */
   signer: string | null;
   entries: Entries;
@@ -74,7 +75,7 @@ export async function withLog(
 /** The vote as the archive itself shows it. Throws if that cannot be read. */
 export async function readVote(source: ArchiveSource): Promise<ShownVote> {
   const archive = await Archive.open(source);
-  const { format, title, body, choices, rules, outcome } = JSON.parse(await archive.text("vote.json"));
+  const { format, title, body, choices, rules, outcome } = parseJson(await archive.text("vote.json"));
   const document = await archive.text("result.json");
   const result = JSON.parse(document);
   if (
@@ -111,7 +112,8 @@ async function check(
 ): Promise<VerifiedVote> {
   const { result, rules } = vote;
   const checkpoint = parseCheckpoint(await archive.text("checkpoint.txt"));
-  const signer = await signerOf(checkpoint, await archive.allLines("keys.txt"));
+  const keys = await archive.allLines("keys.txt");
+  const signer = await signerOf(checkpoint, keys);
   findings.require(signer !== null, "signature");
   const entries = await checkEntries(archive, vote.id, checkpoint, findings);
   const records = await checkRecords(archive, vote, entries.numbers, findings);
@@ -140,6 +142,7 @@ async function check(
   const resultHash = await sha256Hex(canonicalJson(result));
   const read = {
     checkpoint,
+    keys,
     signer,
     entries,
     counted,
@@ -157,6 +160,9 @@ async function check(
   }
   if (secret && !findings.require(secret.sums ? !(isSealed && records.isFormat2) : isSealed, "encrypted")) {
     return read;
+  }
+  if (secret?.sums && isSealed) {
+    findings.limits.add("decrypted");
   }
   const frame = { ...result, proposalId: vote.id, system: rules.system ?? result.system, eligible };
   const hash = await recount(

@@ -12,6 +12,10 @@ const END_LENGTH = 22;
 const END_MARK = 0x06054b50;
 const LONGEST_COMMENT = 0xffff;
 const [STORED, DEFLATED] = [0, 8];
+const UNICODE_PATH = 0x7075;
+
+/** Files are found in any folder and either case. */
+export const baseName = (path: string): string => path.replace(/^.*[/\\]/s, "").toLowerCase();
 
 export async function listZip(zip: Blob): Promise<PackedFile[]> {
   const view = async (from: number, to?: number) => new DataView(await zip.slice(from, to).arrayBuffer());
@@ -32,7 +36,16 @@ export async function listZip(zip: Blob): Promise<PackedFile[]> {
       const start = headerAt + 30 + header.getUint16(26, true) + header.getUint16(28, true);
       return unpack(zip.slice(start, start + length), method, size);
     };
-    files.push({ name: new TextDecoder().decode(new Uint8Array(table.buffer, at + 46, short(28))), size, open });
+    const text = (from: number, to: number) => new TextDecoder().decode(table.buffer.slice(at + from, at + to));
+    const extraAt = 46 + short(28);
+    const names = [text(46, extraAt)];
+    // Some programs unpack a file under a second name, from an extra field.
+    for (let field = extraAt; field + 4 <= extraAt + short(30); field += 4 + short(field + 2)) {
+      if (short(field) === UNICODE_PATH) {
+        names.push(text(field + 9, field + 4 + short(field + 2)));
+      }
+    }
+    files.push(...new Map(names.map((name) => [baseName(name), { name, size, open }])).values());
     at += 46 + short(28) + short(30) + short(32);
   }
   return files;

@@ -2,6 +2,9 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { endSession, startSession } from "../../../src/api/account/session";
 import type { Schemas } from "../../../src/api/types";
+import { canonicalJson } from "../../../src/audit/canonical-json";
+import { preferOwnReceipt } from "../../../src/audit/own-receipt";
+import { sha256Hex } from "../../../src/audit/sha256";
 import {
   matchesStoredBallot,
   newPendingBallot,
@@ -55,6 +58,43 @@ it("forgets a ballot that was refused: that is an answer", async () => {
   await expect(sendBallot("7", newPendingBallot(1, ""))).rejects.toMatchObject({ code: "already-voted" });
 
   expect(readPendingBallot("7")).toBeNull();
+});
+
+const SECRET = { ...newPendingBallot({ encrypted: "ab" }, ""), encrypted: "a ballot" };
+
+async function receiptWith(changed = {}) {
+  const ballot = {
+    proposalId: "7",
+    voterId: "1",
+    choice: SECRET.choice,
+    revision: 1,
+    weight: "1",
+    castAt: "",
+    nonce: "",
+    reasonHash: null,
+    rulesHash: "",
+    ...changed,
+  };
+  return { ...ballot, ballotHash: await sha256Hex(canonicalJson(ballot)) };
+}
+
+it.each([{ voterId: "2" }, { proposalId: "8" }, { choice: { encrypted: "cd" } }])(
+  "takes no receipt with %j for a secret ballot",
+  async (changed) => {
+    answers = [answer(200, await receiptWith(changed))];
+
+    await expect(sendBallot("7", SECRET, "7", "1")).rejects.toThrow("not the receipt of this ballot");
+  },
+);
+
+it("checks the receipt that it got for a secret ballot, whatever the platform hands out later", async () => {
+  const [receipt, swapped] = [await receiptWith(), await receiptWith({ choice: { encrypted: "cd" } })];
+  answers = [answer(200, receipt)];
+
+  await sendBallot("7", SECRET, "7", "1");
+
+  expect(preferOwnReceipt({ receipt: swapped }, receipt)).toEqual({ receipt });
+  expect(preferOwnReceipt({ receipt, receiptSignature: "signed" }, receipt).receiptSignature).toBe("signed");
 });
 
 it("knows its ballot again, however the server writes it", () => {

@@ -91,6 +91,20 @@ it("gives each trustee a share that only their code opens, and notices a swapped
   await expect(round("share")).rejects.toThrow("a wrong secret");
 });
 
+it("makes one share with a code, also if another trustee deals again", async () => {
+  const all = await Promise.all([1, 2].map(() => TrusteeKeys.of(newCode())));
+  const group = { size: 2, threshold: 2 };
+  const round = (step) => Promise.all(all.map((keys, i) => keys[step]({ ...group, index: i + 1 }, "a key")));
+  group.certificates = await round("certificate");
+  group.polynomials = await round("polynomial");
+  await round("share");
+  await expect(round("share"), "the same again, after a lost answer").resolves.toHaveLength(2);
+
+  group.polynomials[0] = await all[0].polynomial({ ...group, index: 1 });
+
+  await expect(all[1].share({ ...group, index: 2 }, "a key")).rejects.toThrow("another share");
+});
+
 it("signs only one list of trustees with a code, and joins no group of two halves", async () => {
   const [own, ...others] = await Promise.all([1, 2, 3].map(() => TrusteeKeys.of(newCode())));
   const place = { size: 2, threshold: 2, index: 1 };

@@ -104,7 +104,7 @@ it.each([3, 260, 280])("finds an entry of the vote at %i, also if the tiles hide
   const entries = { gaps: [{ from: 256, to: 264, root }], span: [255, 265] };
   const search = async (vote) => {
     const findings = new Findings();
-    await searchLog(vote, { checkpoint: seen, entries }, findings, () => {});
+    await searchLog(vote, { checkpoint: seen, entries, keys: [] }, findings, () => {});
     return [...findings.wrong.keys()];
   };
 

@@ -2,6 +2,7 @@ import { useId, useRef, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
+import { preferOwnReceipt } from "../../../audit/own-receipt";
 import { type KeptReceipt, readReceipt } from "../../../audit/receipt";
 import { Findings } from "../../../audit/verify/findings";
 import { isGenuine, placeInLog, placeInResult } from "../../../audit/verify/verify-receipt";
@@ -56,12 +57,15 @@ export function ReceiptCheck({ proposal, verifier }: Props) {
       setError(describeError(failure as DisplayError));
     }
   };
-  const checkMine = () => {
+  const checkMine = (voterId: string) => {
     // Otherwise the verdict would seem to be about the chosen file.
     if (field.current) {
       field.current.value = "";
     }
-    return check(async () => (await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } })).data);
+    return check(async () => {
+      const { data } = await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } });
+      return preferOwnReceipt(data, { proposalId: proposal.id, voterId });
+    });
   };
 
   return (
@@ -69,7 +73,7 @@ export function ReceiptCheck({ proposal, verifier }: Props) {
       <p>{text("receipt.hint")}</p>
       {me && (
         <p class="row">
-          <ActionButton onPress={checkMine}>{text("receipt.mine")}</ActionButton>
+          <ActionButton onPress={() => checkMine(me.id)}>{text("receipt.mine")}</ActionButton>
         </p>
       )}
       <div class="field">
@@ -118,13 +122,15 @@ function Verdict({ proposal, receipt, findings, place }: Checked & Pick<Props, "
   if (place === null || findings.wrong.size > 0) {
     return <Discrepancies verdict={text("receipt.failed")} findings={findings} />;
   }
-  const isGood = place === "counted" || place === "logged";
+  const isOfOther = account.value !== null && account.value.id !== receipt.voterId;
+  const isGood = (place === "counted" || place === "logged") && !isOfOther;
   return (
     <div class="stack">
       <Notice icon={isGood ? "check" : "alert"} tone={isGood ? "good" : "info"}>
         <p>
           <strong>{text(`receipt.${place}`)}</strong>
         </p>
+        {isOfOther && <p>{text("receipt.of-other")}</p>}
       </Notice>
       {place !== "unlogged" && (
         <div class="ballot-paper">

@@ -12,7 +12,13 @@ import { SignInLink } from "../../../components/page/sign-in-link";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { BallotForm } from "./cast/ballot-form";
-import { clearPendingBallot, matchesStoredBallot, type PendingBallot, readPendingBallot } from "./cast/send-ballot";
+import {
+  clearPendingBallot,
+  isReceiptOf,
+  matchesStoredBallot,
+  type PendingBallot,
+  readPendingBallot,
+} from "./cast/send-ballot";
 import { UnsentBallot } from "./cast/unsent-ballot";
 import { NextVoteLink } from "./next-vote-link";
 import { SealedOptions } from "./option-list";
@@ -58,7 +64,7 @@ type Ballot = Pick<Schemas["MyBallot"], "choice" | "reason" | "receipt" | "weigh
 
 function VoterBallot({ proposal, onReady, onCast }: Props) {
   const { id } = proposal;
-  const { hasOnlyLink } = useVoter();
+  const { id: voterId, hasOnlyLink } = useVoter();
   const name = useBallotStorageKey(id);
   const status = useGet("/api/v1/proposals/{id}/ballot/status", { path: { id } });
   const { voter = null, ballot: stored = null } = status.data ?? {};
@@ -68,13 +74,19 @@ function VoterBallot({ proposal, onReady, onCast }: Props) {
   const ballot = cast ?? stored;
 
   // The pending ballot of an earlier visit did reach the server.
-  const hasArrived = unsent !== null && matchesStoredBallot(unsent, stored);
+  const [isDoubted, setDoubted] = useState(false);
+  const hasArrived = unsent !== null && matchesStoredBallot(unsent, stored) && !isDoubted;
   useEffect(() => {
-    if (hasArrived) {
-      clearPendingBallot(name);
-      setUnsent(null);
+    if (hasArrived && stored !== null) {
+      const settle = () => {
+        clearPendingBallot(name);
+        setUnsent(null);
+      };
+      void isReceiptOf(stored.receipt, id, voterId, unsent)
+        .catch(() => false)
+        .then((holds) => (holds ? settle() : setDoubted(true)));
     }
-  }, [name, hasArrived]);
+  }, [name, hasArrived, stored, id, voterId, unsent]);
 
   const isWaiting = (status.data ?? status.problem) === null;
   useReady(!isWaiting, onReady);

@@ -31,6 +31,7 @@ export async function sendBallot(
   proposalId: string,
   sent: PendingBallot,
   name = proposalId,
+  voterId: string | null = null,
 ): Promise<Schemas["Receipt"]> {
   writeDraft(draftKey(name), sent);
   try {
@@ -38,7 +39,7 @@ export async function sendBallot(
     const body = encrypted === undefined ? { choice, reason } : { encrypted };
     const path = { id: proposalId };
     const { data } = await api.put("/api/v1/proposals/{id}/ballot", { path, body, key });
-    if (encrypted !== undefined && !(await isReceiptOf(data, proposalId, sent))) {
+    if (!(await isReceiptOf(data, proposalId, voterId, sent))) {
       throw new Error("The answer is not the receipt of this ballot");
     }
     removeDraft(draftKey(name));
@@ -51,17 +52,17 @@ export async function sendBallot(
   }
 }
 
-/** A voter cannot see a secret choice on the receipt, so the device compares it. */
-async function isReceiptOf(
+/** Always true for an open ballot, whose receipt shows the choice. */
+export async function isReceiptOf(
   receipt: Schemas["Receipt"],
   proposalId: string,
-  { choice }: PendingBallot,
+  voterId: string | null,
+  { choice, encrypted }: PendingBallot,
 ): Promise<boolean> {
-  const { hasValidHash } = await import("../../../../audit/receipt");
   return (
-    receipt.proposalId === proposalId &&
-    JSON.stringify(receipt.choice) === JSON.stringify(choice) &&
-    hasValidHash(receipt)
+    encrypted === undefined ||
+    (voterId !== null &&
+      (await import("../../../../audit/own-receipt")).acceptReceipt(receipt, { proposalId, voterId, choice }))
   );
 }
 

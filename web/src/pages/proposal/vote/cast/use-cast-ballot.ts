@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import type { Problem } from "../../../../api/problem";
 import type { Schemas } from "../../../../api/types";
 import type { DisplayError } from "../../../../i18n/errors";
-import { useBallotStorageKey } from "../voter-context";
+import { useBallotStorageKey, useVoter } from "../voter-context";
 import { isOutcomeUnknown, type PendingBallot, sendBallot } from "./send-ballot";
 
 /** How long to wait before each further attempt, in seconds. */
@@ -23,6 +23,7 @@ export function useCastBallot(
 ) {
   const [casting, setCasting] = useState<CastState>({ name: "idle" });
   const name = useBallotStorageKey(proposalId);
+  const voterId = useVoter().id;
   const sent = useRef<PendingBallot | null>(null);
   const attempts = useRef(0);
   const isBusy = useRef(false);
@@ -37,7 +38,7 @@ export function useCastBallot(
     // Keep the notice during a retry, so that it does not flicker.
     setCasting(attempts.current === 0 ? { name: "sending" } : { name: "unsure", wait: 0, isRetrying: true });
     try {
-      done.current(await sendBallot(proposalId, sent.current, name), sent.current);
+      done.current(await sendBallot(proposalId, sent.current, name, voterId), sent.current);
     } catch (cause) {
       const problem = cause as Problem;
       const wait = problem.retryAfter ?? RETRY_DELAYS[Math.min(attempts.current++, RETRY_DELAYS.length - 1)] ?? 30;
@@ -47,7 +48,7 @@ export function useCastBallot(
     } finally {
       isBusy.current = false;
     }
-  }, [proposalId, name]);
+  }, [proposalId, name, voterId]);
 
   useEffect(() => {
     if (casting.name !== "unsure" || casting.isRetrying) {

@@ -7,12 +7,12 @@ import { newPendingBallot, type PendingBallot } from "./send-ballot";
 
 type Encrypt = (choice: Choice) => Promise<PendingBallot>;
 
-async function prepare({ id, title, body, rules, choices }: Schemas["Proposal"]) {
+async function prepare({ id, title, body, rules, choices, endsAt }: Schemas["Proposal"]) {
   const [{ prepareVote }, { data }] = await Promise.all([
     import("../../../../secret/voter"),
     api.get("/api/v1/proposals/{id}/ballot/credential", { path: { id } }),
   ]);
-  return prepareVote({ id, title, body, rules: rules ?? {}, choices }, data);
+  return prepareVote({ id, title, body, rules: rules ?? {}, choices, endsAt }, data);
 }
 
 interface Encryption {
@@ -25,8 +25,8 @@ interface Encryption {
 
 /** Encrypts the choice of a secret vote. The code and the credential load, and the key is checked, while the voter reads. */
 export function useEncryption(proposal: Schemas["Proposal"]): Encryption {
-  const { id, title, body, rules, choices } = proposal;
-  const shown = JSON.stringify([id, title, body, rules, choices]);
+  const { id, title, body, rules, choices, endsAt } = proposal;
+  const shown = JSON.stringify([id, title, body, rules, choices, endsAt]);
   const [checked, setChecked] = useState<{ shown: string; encrypt: Encrypt | null } | null>(null);
   const check = async (isWanted = () => true) => {
     checkedKey.set(null);

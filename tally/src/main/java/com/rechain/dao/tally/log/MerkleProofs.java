@@ -67,7 +67,7 @@ public final class MerkleProofs {
     /** Whether the leaf is at {@code index} in the tree with this size and root. */
     public static boolean includes(
             byte[] leafHash, long index, long size, List<byte[]> proof, byte[] root) {
-        if (index < 0 || index >= size) {
+        if (index < 0 || index >= size || !proof.stream().allMatch(MerkleTree::isHash)) {
             return false;
         }
         long fn = index;
@@ -118,7 +118,7 @@ public final class MerkleProofs {
             byte[] secondRoot,
             List<byte[]> proof) {
         boolean startsAtFirstRoot = Long.bitCount(firstSize) == 1;
-        if (proof.isEmpty()) {
+        if (proof.isEmpty() || !proof.stream().allMatch(MerkleTree::isHash)) {
             return false;
         }
         int skipped = Long.numberOfTrailingZeros(~(firstSize - 1));

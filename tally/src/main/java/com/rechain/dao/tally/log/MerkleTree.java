@@ -31,6 +31,11 @@ public final class MerkleTree {
         return Sha256.of(NODE, left, right);
     }
 
+    /** A proof with other lengths could move the border between the two halves of a node. */
+    static boolean isHash(byte[] bytes) {
+        return bytes.length == HASH_LENGTH;
+    }
+
     /** The root over leaf hashes in order. */
     public static byte[] root(Iterable<byte[]> leafHashes) {
         MerkleTree tree = new MerkleTree();

@@ -53,7 +53,9 @@ public final class MultiProof {
     private static Optional<byte[]> root(
             long from, long to, LongBuffer rest, IntFunction<byte[]> leaf, Iterator<byte[]> proof) {
         if (!isNextWithin(rest, from, to)) {
-            return proof.hasNext() ? Optional.of(proof.next()) : Optional.empty();
+            return proof.hasNext()
+                    ? Optional.of(proof.next()).filter(MerkleTree::isHash)
+                    : Optional.empty();
         }
         if (to - from == 1) {
             rest.get();

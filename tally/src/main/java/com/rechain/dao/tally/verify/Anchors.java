@@ -58,7 +58,10 @@ final class Anchors {
                                 own.size()));
     }
 
-    /** Whether anything besides the log itself ties the archive to the platform. */
+    /**
+     * Whether anything besides the log itself ties the archive to the platform. A witness does not,
+     * because it cosigns the logs of others too.
+     */
     boolean hold(VoteEntries entries) {
         List<Fingerprint> ofReceipts =
                 options.receipts().stream().flatMap(receipt -> receipt.logKey().stream()).toList();
@@ -68,10 +71,7 @@ final class Anchors {
                     "Your receipt names another key, %s. Either the platform has changed its key, or this archive is not from it.",
                     ofReceipts.getFirst());
         }
-        return !options.keys().isEmpty()
-                || !options.witnesses().isEmpty()
-                || isOfReceipt
-                || isOfOwnCheckpoint(entries);
+        return !options.keys().isEmpty() || isOfReceipt || isOfOwnCheckpoint(entries);
     }
 
     /**

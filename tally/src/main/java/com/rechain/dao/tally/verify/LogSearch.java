@@ -6,7 +6,9 @@ import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.log.Tile;
 import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedNote;
+import com.rechain.dao.tally.verify.check.CheckpointCheck;
 import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.check.VoteEntries;
 import java.util.Arrays;
@@ -37,17 +39,20 @@ final class LogSearch {
      */
     void run(
             UUID proposalId,
-            Checkpoint archived,
+            CheckpointCheck head,
             Optional<Checkpoint> own,
             VoteEntries entries,
             boolean reliesOnFormat1)
             throws CannotVerifyException, InterruptedException {
-        Checkpoint live =
+        Checkpoint archived = head.checkpoint();
+        SignedNote note =
                 SignedNote.parse(new String(platform.readLog("checkpoint"), UTF_8))
-                        .flatMap(Checkpoint::in)
+                        .filter(read -> Checkpoint.in(read).isPresent())
                         .orElseThrow(() ->
                                 new CannotVerifyException(
                                         "The platform's /log/checkpoint is no checkpoint."));
+        Checkpoint live = Checkpoint.in(note).orElseThrow();
+        checkKeys(note, head.keys());
         // A cache may have an older checkpoint than the archive.
         long size = Math.max(live.size(), archived.size());
         own.ifPresent(known ->
@@ -83,6 +88,30 @@ final class LogSearch {
             }
         }
         findings.note("All %,d entries of the public log were searched.", size);
+    }
+
+    /** A copy of the log has checkpoint and tiles, and may lack the keys. */
+    private void checkKeys(SignedNote live, List<NoteKey> archived) throws InterruptedException {
+        List<NoteKey> published;
+        try {
+            published = platform.readKeys();
+        } catch (CannotVerifyException e) {
+            findings.note(
+                    "The archive's keys were not compared with the platform's. %s",
+                    String.valueOf(e.getMessage()));
+            return;
+        }
+        findings.require(
+                CheckpointCheck.signer(live, published).isPresent(),
+                "The public log is not signed by a key that the platform publishes.");
+        for (NoteKey key : archived) {
+            findings.require(
+                    published.stream()
+                            .map(NoteKey::fingerprint)
+                            .anyMatch(key.fingerprint()::equals),
+                    "The archive has a key that the platform does not publish: %s",
+                    key);
+        }
     }
 
     private void compare(MerkleTree tree, Checkpoint checkpoint, String which) {

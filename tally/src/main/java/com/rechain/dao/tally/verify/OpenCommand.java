@@ -72,6 +72,9 @@ final class OpenCommand {
                 known.equals(sealed.logKey()) || !options.keys().isEmpty(),
                 "the log is signed by another key than %s, which you know. If the operator has announced a new key to all, give it with --key"
                         .formatted(known));
+        require(
+                !sealed.reliesOnFormat1() || sheet.seed().logKey(encrypted).isEmpty(),
+                "the vote has the log's first format, and your group was made after that");
         checkTime(sealed.vote().frame().endsAt());
         require(
                 sealed.mayBeOpened(),
@@ -110,6 +113,7 @@ final class OpenCommand {
                 !now.plus(CLOCK_ERROR).isBefore(end),
                 "by the clock of this computer the vote runs until " + end);
         require(now.isBefore(end.plus(OPEN_WITHIN)), "the vote ended more than 14 days ago");
+        findings.note("The vote ended at %s.", end);
     }
 
     private static void require(boolean holds, String otherwise) throws CannotVerifyException {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.note.NoteKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -87,6 +89,17 @@ final class PlatformClient {
         } catch (IOException e) {
             throw failed(path, e);
         }
+    }
+
+    /** The keys of checkpoints and receipts that the platform publishes. */
+    List<NoteKey> readKeys() throws CannotVerifyException, InterruptedException {
+        if (!(StrictJson.parse(readLog("keys"))
+                instanceof Parsed.Accepted<JsonNode>(JsonNode keys))) {
+            throw new CannotVerifyException("The platform's /log/keys is no list of keys.");
+        }
+        return keys.findValuesAsText("key").stream()
+                .flatMap(key -> NoteKey.parse(key).stream())
+                .toList();
     }
 
     /** A checkpoint or a tile. */

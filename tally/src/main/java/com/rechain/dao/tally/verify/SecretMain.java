@@ -21,12 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class SecretMain {
     static final String USAGE =
             """
-            Usage: ./dao secret vote <address of a proposal> <choice> [--key <key>]
+            Usage: ./dao secret vote <address of a proposal> <choice> [--key <key>] [--group <characters>]
                      checks the vote's key against the log, encrypts a choice such as 1 or [2,3], casts it,
                      and prints the receipt. With - as the choice, it is read from the standard input
                    ./dao secret open <address of a proposal> <recovery sheet, or a file with its code> [option...]
                      checks the log and every ballot, and sends this trustee's part of the decryption
               --key <key>          the key of the log or its fingerprint; for open, in place of the remembered one
+              --group <characters> votes only if this group of trustees holds the key
               --witness <key>      requires the cosignature of this witness
               --checkpoint <file>  checks that the log continues this checkpoint
               --ballots <number>   opens only the totals of this many ballots; without it, a terminal asks
@@ -100,7 +101,11 @@ public final class SecretMain {
             VerifyOptions options = VerifyOptions.of(words.get(1), given);
             out.println(
                     words.getFirst().equals("vote")
-                            ? new VoteCommand(options, token, new Findings(err, err))
+                            ? new VoteCommand(
+                                            options,
+                                            given.one("--group"),
+                                            token,
+                                            new Findings(err, err))
                                     .run(words.get(2))
                             : new OpenCommand(options, token, device, new Findings(out, err))
                                     .run(RecoverySheet.read(words.get(2)), given.one("--ballots")));
@@ -118,7 +123,7 @@ public final class SecretMain {
     private static Arguments parse(String[] arguments) throws CannotVerifyException {
         Set<String> options =
                 arguments.length > 0 && arguments[0].equals("vote")
-                        ? Set.of("--key")
+                        ? Set.of("--key", "--group")
                         : Set.of("--key", "--witness", "--checkpoint", "--ballots");
         Arguments given = new Arguments(arguments, options, Set.of(), USAGE);
         if (given.plain().size() != 3 || !Set.of("vote", "open").contains(arguments[0])) {

@@ -48,7 +48,12 @@ final class Verification {
      * @param mayBeOpened false if the rules decide the vote without decrypting it
      * @param logKey the key that has signed the log
      */
-    record Sealed(ShownVote vote, PublicData data, boolean mayBeOpened, Fingerprint logKey) {}
+    record Sealed(
+            ShownVote vote,
+            PublicData data,
+            boolean mayBeOpened,
+            Fingerprint logKey,
+            boolean reliesOnFormat1) {}
 
     /**
      * @param asked the proposal that the archive was downloaded for
@@ -86,7 +91,7 @@ final class Verification {
         if (platform != null) {
             findings.progress("Searching the public log");
             new LogSearch(platform, findings)
-                    .run(vote.id(), head.checkpoint(), own, entries, records.reliesOnFormat1());
+                    .run(vote.id(), head, own, entries, records.reliesOnFormat1());
         }
         return new Checked(
                 records.isLogged(),
@@ -100,6 +105,10 @@ final class Verification {
                                 head.signer()
                                         .map(key ->
                                                 new Sealed(
-                                                        vote, data, !ballots.staysSealed(), key))));
+                                                        vote,
+                                                        data,
+                                                        !ballots.staysSealed(),
+                                                        key,
+                                                        records.reliesOnFormat1()))));
     }
 }

@@ -11,6 +11,7 @@ import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.note.InclusionProof;
 import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.record.VoteRecord;
@@ -27,7 +28,9 @@ import com.rechain.dao.tally.verify.check.CheckpointCheck;
 import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.check.OwnReceipt;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -36,14 +39,23 @@ final class VoteCommand {
     private final PlatformClient platform;
     private final UUID proposalId;
     private final TrustedKeys trusted;
+    private final Optional<Fingerprint> expectedGroup;
     private final String token;
     private final Findings findings;
 
-    VoteCommand(VerifyOptions options, String token, Findings findings)
+    /**
+     * @param group the characters of the trustees' group, if the voter has named them
+     */
+    VoteCommand(VerifyOptions options, Optional<String> group, String token, Findings findings)
             throws CannotVerifyException {
         platform = PlatformClient.of(options.source());
         proposalId = PlatformClient.proposalIn(options.source());
         trusted = options.keys();
+        expectedGroup = group.flatMap(Fingerprint::parse);
+        if (group.isPresent() && expectedGroup.isEmpty()) {
+            throw new CannotVerifyException(
+                    "--group needs the 32 digits and letters that the trustees see.");
+        }
         this.token = token;
         this.findings = findings;
     }
@@ -65,7 +77,7 @@ final class VoteCommand {
         BrokenException.unless(
                 vote.isHeldAs(election), "The platform has sent the election of another vote.");
         checkKey(election, handed.path("trustees").asText(), handed.path("setup").asText());
-        checkWording(proposal, handed.path("published").asText());
+        checkWording(proposal, rules, handed.path("published").asText());
         String ballot =
                 EncryptedBallot.encrypt(
                         election,
@@ -97,6 +109,11 @@ final class VoteCommand {
         BrokenException.unless(
                 trustees.key().equals(election.key()),
                 "Nothing was sent: the key is not that of the trustees.");
+        BrokenException.unless(
+                expectedGroup.isEmpty()
+                        || expectedGroup.equals(
+                                trustees.ofSpace().map(Trustees.Group::fingerprint)),
+                "Nothing was sent: the key is not held by the group that you named.");
         trustees.ofSpace()
                 .ifPresentOrElse(
                         group ->
@@ -109,7 +126,7 @@ final class VoteCommand {
     }
 
     /** An election has only the numbers of the options. */
-    private void checkWording(JsonNode proposal, String published)
+    private void checkWording(JsonNode proposal, Rules rules, String published)
             throws CannotVerifyException, InterruptedException {
         JsonNode record = Messages.parse(published.isEmpty() ? "{}" : published);
         BrokenException.unless(
@@ -121,20 +138,21 @@ final class VoteCommand {
                                 .equals(Sha256.hex(proposal.path("body").asText()))
                         && isLogged(new LogEntry(proposalId, Sha256.hex(published))),
                 "Nothing was sent: the text or the options that the platform shows are not those in its log.");
+        Instant end = Instant.parse(record.path("endsAt").asText());
+        BrokenException.unless(
+                record.path("rulesHash").asText().equals(rules.hash())
+                        && !Instant.parse(proposal.path("endsAt").asText())
+                                .isAfter(end.plusSeconds(rules.ending().extensionSeconds())),
+                "Nothing was sent: the rules or the end that the platform shows are not those in its log.");
         findings.progress(
-                "The log has the vote %s with the options %s.",
-                record.path("title"), record.path("choices"));
+                "The log has the vote %s with the options %s and the end %s.",
+                record.path("title"), record.path("choices"), end);
     }
 
     private boolean isLogged(LogEntry entry) throws CannotVerifyException, InterruptedException {
         String proof =
                 new String(platform.readLog("proof/" + proposalId + "/" + entry.hash()), UTF_8);
-        List<NoteKey> published =
-                Messages.parse(new String(platform.readLog("keys"), UTF_8))
-                        .path("checkpoints")
-                        .valueStream()
-                        .flatMap(one -> NoteKey.parse(one.path("key").asText()).stream())
-                        .toList();
+        List<NoteKey> published = platform.readKeys();
         return InclusionProof.parse(proof)
                 .filter(found -> found.includes(entry))
                 .flatMap(found ->

@@ -4,22 +4,33 @@ import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.secret.archive.PublicData;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Finds the files of an archive: as it was downloaded, unpacked, or packed again in a folder. */
 final class ArchiveContents {
     private static final int MAX_FILES = 1_000;
+    private static final short UNICODE_PATH = 0x7075;
+
+    /** The name in that field follows a version and a checksum. */
+    private static final int NAME_OFFSET = 5;
+
     private static final Set<String> NAMES =
             Stream.of(ArchiveFile.values())
                     .map(file -> key(file.path()))
@@ -37,7 +48,10 @@ final class ArchiveContents {
     static ArchiveContents of(ZipFile zip) {
         ArchiveContents contents = new ArchiveContents();
         zip.stream()
-                .forEach(entry -> contents.add(entry.getName(), () -> zip.getInputStream(entry)));
+                .forEach(entry ->
+                        names(entry)
+                                .forEach(name ->
+                                        contents.add(name, () -> zip.getInputStream(entry))));
         return contents;
     }
 
@@ -85,6 +99,29 @@ final class ArchiveContents {
             throw new Archive.UnreadableException(
                     "The archive", new IOException("it has more than 1,000 files"));
         }
+    }
+
+    /** Some programs unpack an entry under a second name, from an extra field. */
+    private static List<String> names(ZipEntry entry) {
+        List<String> names = new ArrayList<>(List.of(entry.getName()));
+        ByteBuffer extra =
+                ByteBuffer.wrap(Objects.requireNonNullElse(entry.getExtra(), new byte[0]))
+                        .order(ByteOrder.LITTLE_ENDIAN);
+        while (extra.remaining() >= Integer.BYTES) {
+            short kind = extra.getShort();
+            byte[] field = new byte[Math.min(extra.getChar(), extra.remaining())];
+            extra.get(field);
+            if (kind == UNICODE_PATH && field.length > NAME_OFFSET) {
+                names.add(
+                        new String(
+                                field,
+                                NAME_OFFSET,
+                                field.length - NAME_OFFSET,
+                                StandardCharsets.UTF_8));
+            }
+        }
+        Set<String> seen = new HashSet<>();
+        return names.stream().filter(name -> seen.add(key(name))).toList();
     }
 
     private static String key(String path) {

@@ -78,7 +78,7 @@ public final class BallotsCheck {
         long unlabelled = records.revisions().finish(records.hasAllBallots());
         if (unlabelled > 0) {
             records.cannotProve(
-                    "that %,d entries without content are replaced ballots, and not dropped ballots or another result",
+                    "that %,d entries without content are replaced ballots, and not dropped ballots, another key or another result",
                     unlabelled);
         }
     }
@@ -89,7 +89,7 @@ public final class BallotsCheck {
                 electorate.eligible(revisions.keySet(), vote.rules().countsRepresented()),
                 electorate.root(),
                 revisions.size(),
-                records.isFormat2());
+                records);
     }
 
     /** Whether the rules decide this secret vote without decrypting it. */

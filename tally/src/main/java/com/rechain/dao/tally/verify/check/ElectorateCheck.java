@@ -181,6 +181,8 @@ public final class ElectorateCheck {
     private void admit(RecordCheck records) {
         boolean areMarked = !records.field(VoteRecord.Kind.ELECTORATE, "invitees").isMissingNode();
         Set<UUID> open = new HashSet<>(areMarked ? lastLeaves : weights.keySet());
+        // The ballot of the admitted account would not take a delegated weight back.
+        flows.forEach(flow -> flow.via().forEach(open::remove));
         findings.require(
                 invitees == 0 || rules.inviteesEligible(),
                 "The electorate has invitees, though the rules admit none.");

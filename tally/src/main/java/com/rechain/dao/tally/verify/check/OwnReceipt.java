@@ -69,6 +69,7 @@ public final class OwnReceipt {
             BallotsCheck ballots,
             Findings findings) {
         RecordedBallot ballot = receipt.ballot();
+        findings.note("Your receipt is of the account %s.", ballot.voterId());
         int counted = ballots.revisionOf(ballot.voterId());
         if (findings.require(
                         ballot.proposalId().equals(vote.id()),

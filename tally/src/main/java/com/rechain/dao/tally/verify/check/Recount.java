@@ -64,11 +64,11 @@ final class Recount {
         return staysSealed;
     }
 
-    void finish(Eligible eligible, String electorateRoot, int ballots, boolean isFormat2) {
+    void finish(Eligible eligible, String electorateRoot, int ballots, RecordCheck records) {
         if (findings.require(
                 cast.weight().compareTo(eligible.weight()) <= 0,
                 "The result does not follow from the ballots: they have more weight than the electorate.")) {
-            decide(eligible, isFormat2)
+            decide(eligible, records)
                     .ifPresent(decision -> {
                         compare(
                                 Fields.json(vote.document()),
@@ -86,7 +86,7 @@ final class Recount {
         }
     }
 
-    private Optional<Decision> decide(Eligible eligible, boolean isFormat2) {
+    private Optional<Decision> decide(Eligible eligible, RecordCheck records) {
         Rules rules = vote.rules();
         if (secret == null) {
             return Optional.of(system.decide(tally, options, rules, eligible));
@@ -101,9 +101,12 @@ final class Recount {
             findings.require(staysSealed, "The result was never decrypted.");
             return sealed;
         }
-        findings.require(
-                !(staysSealed && isFormat2),
-                "The totals were decrypted, though too few have voted for that.");
+        if (staysSealed
+                && findings.require(
+                        !records.isFormat2(),
+                        "The totals were decrypted, though too few have voted for that.")) {
+            records.cannotProve("that decrypting the totals of so few ballots was allowed");
+        }
         // Sums of other ballots are a discrepancy already, and may have more weight than any
         // decision allows.
         return sums.filter(found -> found.cast().equals(cast))

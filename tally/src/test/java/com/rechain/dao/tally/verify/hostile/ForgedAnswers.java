@@ -53,6 +53,29 @@ final class ForgedAnswers {
                 .answering(
                         HostileCase.PROPOSAL, honest.vote.proposal().put("body", "Cut them down."));
 
+        toVoter(
+                        "later-end",
+                        "the rules or the end",
+                        "refused",
+                        honest,
+                        honest.election.text(),
+                        honest.setup)
+                .answering(
+                        HostileCase.PROPOSAL,
+                        honest.vote.proposal().put("endsAt", "2027-02-01T00:00:00Z"));
+
+        OperatedElection posing = election("{}");
+        OperatedVote open = new OperatedVote(posing.vote.log, "{}").open();
+        posing.vote.records.addFirst(open.records.getFirst());
+        posing.vote.shown.addFirst(open.shown.getFirst());
+        toVoter(
+                "open-vote-shown-as-secret",
+                "the rules or the end",
+                "refused",
+                posing,
+                posing.election.text(),
+                posing.setup);
+
         String own = honest.underOwnKey();
         toVoter("other-key", NOT_IN_LOG, "refused", honest, own, honest.setup);
         OperatedElection second = election("{}");
@@ -146,9 +169,17 @@ final class ForgedAnswers {
                 "quorum-missed",
                 "too few have voted",
                 "few",
-                election("{\"quorum\":{\"base\":\"CAST\",\"comparison\":\"GE\",\"amount\":\"5\"}}")
-                        .cast(CEM, 2)
-                        .close());
+                election(ForgedArchives.QUORUM_OF_FIVE).cast(CEM, 2).close());
+        toTrustee(
+                "new-vote-in-first-format",
+                "has the log's first format",
+                "checks",
+                ForgedArchives.voted(
+                        new OperatedElection(
+                                OperatedElection.secretVote(log.fork(), "{}").inFormat1(),
+                                group,
+                                Scalars.random())));
+
         OperatedElection cut = election("{}").cast(ADA, 1);
         cut.vote.ballots.clear();
         cut.vote.hide("BALLOT").shown.subList(3, 5).clear();

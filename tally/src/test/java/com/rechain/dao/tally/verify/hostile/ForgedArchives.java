@@ -19,6 +19,8 @@ import java.util.UUID;
  */
 final class ForgedArchives {
     static final String WITH_INVITEES = "{\"inviteesEligible\":true}";
+    static final String QUORUM_OF_FIVE =
+            "{\"quorum\":{\"base\":\"CAST\",\"comparison\":\"GE\",\"amount\":\"5\"}}";
     static final UUID NEWCOMER = new UUID(0xf, 1);
     private static final String AT_LEAST_THREE = "{\"leastBallots\":\"3\"}";
     private static final String UNEXPLAINED = "without content are replaced ballots";
@@ -33,7 +35,7 @@ final class ForgedArchives {
         cases.falseLabels();
         cases.notLogged();
         cases.brokenRules();
-        cases.otherFiles();
+        cases.all.addAll(ForgedFiles.all());
         cases.secret();
         return cases.all;
     }
@@ -194,33 +196,23 @@ final class ForgedArchives {
                         .with("endsAt", vote.end)
                         .with("reason", "DECIDED"));
         add("ended-early", "which the rules do not allow", "wording", vote.certify());
-    }
 
-    private void otherFiles() {
-        OperatedVote vote = voted(vote("{}")).certify();
+        vote = vote("{}").open();
+        vote.firstCast = OperatedVote.END.minusSeconds(vote.log.entries.size());
         add(
-                "signed-by-anyone",
-                "no valid signature by a key that you gave",
-                "not-in-log",
-                vote.log,
-                vote("{}").open().cast(ADA, "1").certify().files());
-        Map<String, String> files = vote.files();
-        files.put(
-                "README.html",
-                files.get("README.html").replace("<i class=\"DEFEATED", "<i class=\"SUCCEEDED"));
-        add("page-with-another-outcome", "does not show this vote", "page", vote.log, files);
-        files = vote.files();
-        files.put("README.html", files.get("README.html").replace("Rejected", "Accepted"));
-        add("page-with-other-words", "does not show this vote", "page", vote.log, files);
-        files = vote.files();
-        files.put(
-                "ballots.jsonl",
-                files.get("ballots.jsonl").replace("\"castAt\"", "\"also\":1,\"castAt\""));
-        add("receipt-with-a-further-field", "does not have its hash", "ballot", vote.log, files);
+                "ballot-at-the-end",
+                "cast while the vote was not open",
+                "invalid",
+                vote.cast(ADA, "1").certify());
 
-        files = vote.files();
-        files.put("Result.json", files.get("result.json").replace("DEFEATED", "SUCCEEDED"));
-        add("file-twice", "two files of this name", "unreadable", vote.log, files);
+        add(
+                "invitee-counted-twice",
+                "without an open invitation",
+                "electorate",
+                voted(new OperatedVote(new SignedLog(), WITH_INVITEES, OperatedVote.INVITEE))
+                        .admit(OperatedVote.INVITEE, NEWCOMER)
+                        .cast(NEWCOMER, "1")
+                        .certify());
     }
 
     private void secret() {
@@ -253,6 +245,20 @@ final class ForgedArchives {
                 "never decrypted",
                 "encrypted",
                 voted(election("{}")).seal(election("{\"leastBallots\":\"9\"}").vote.rules));
+        SignedLog changed = new SignedLog();
+        changed.entries.add(LogEntry.FORMAT_2);
+        add(
+                "too-few-decrypted-as-first-format",
+                "had changed to the second",
+                "dropped",
+                new OperatedElection(
+                                OperatedElection.secretVote(changed, QUORUM_OF_FIVE).inFormat1(),
+                                group,
+                                Scalars.random())
+                        .cast(CEM, 2)
+                        .close()
+                        .decrypt());
+
         OperatedElection election = voted(election("{}")).decrypt();
         election.vote.hide("PUBLISHED").shown.removeFirst();
         add("secret-but-not-logged", "are always logged", "wording", election);

@@ -103,6 +103,18 @@ class HostileServerTest {
     }
 
     @Test
+    void aVoterCanNameTheGroup() throws Exception {
+        HostileCase honest = read("voter-honest");
+        String group = vote(honest).output().replaceFirst("(?s).*whose group is ([\\w-]+).*", "$1");
+
+        assertThat(vote(honest, "--group", "0".repeat(32)).output())
+                .contains("not held by the group that you named");
+        assertThat(platform.sent).isEmpty();
+        assertThat(vote(honest, "--group", "the board").output()).contains("needs the 32 digits");
+        assertThat(vote(honest, "--group", group).status()).isZero();
+    }
+
+    @Test
     void aTrusteeConfirmsTheNumberOfBallots() throws Exception {
         HostileCase honest = read("trustee-honest");
 
@@ -163,12 +175,13 @@ class HostileServerTest {
         assertThat(platform.sent).hasSize(isHonest(shown) ? 1 : 0);
     }
 
-    private StandIn.Ran vote(HostileCase shown) throws InterruptedException {
+    private StandIn.Ran vote(HostileCase shown, String... options) throws InterruptedException {
         return StandIn.secret(
                 new SecretMain.Device(folder, Clock.systemUTC(), _ -> true),
-                "vote",
-                platform.serve(shown.answers()),
-                "1");
+                Stream.concat(
+                                Stream.of("vote", platform.serve(shown.answers()), "1"),
+                                Stream.of(options))
+                        .toArray());
     }
 
     private StandIn.Ran open(HostileCase shown, boolean confirms, String... options)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.secret.group.Messages;
-import com.rechain.dao.tally.secret.group.Scalars;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,38 +22,28 @@ class MutatedArchivesTest {
 
     @Test
     void ofAnOpenVote() throws Exception {
-        OperatedVote vote = ForgedArchives.withInvitee();
-
-        mutate(vote, vote.files(), Integer.getInteger("dao.mutants", 300));
+        mutate("auditor-honest", Integer.getInteger("dao.mutants", 300));
     }
 
     @Test
     void ofASecretVote() throws Exception {
-        SignedLog log = new SignedLog();
-        OperatedElection election =
-                ForgedArchives.voted(
-                                new OperatedElection(
-                                        log,
-                                        "{}",
-                                        KeyCeremony.under(log.key().fingerprint()),
-                                        Scalars.random()))
-                        .decrypt();
-
-        mutate(election.vote, election.files(), Integer.getInteger("dao.mutants", 300) / 10);
+        mutate("auditor-honest-secret", Integer.getInteger("dao.mutants", 300) / 10);
     }
 
-    private void mutate(OperatedVote vote, Map<String, String> honest, int mutants)
-            throws Exception {
+    /** Takes a recorded archive, because a new one has random keys, and so other mutants. */
+    private void mutate(String name, int mutants) throws Exception {
+        Map<String, String> honest =
+                HostileCase.read(Path.of("../contracts/hostile", name + ".zip")).archive();
         int verified = 0;
         for (long seed = 0; seed < mutants; seed++) {
-            Mutator mutant = new Mutator(seed, vote, honest);
+            Mutator mutant = new Mutator(seed, honest);
             Path file = Files.write(folder.resolve(seed + ".zip"), HostileCase.zip(mutant.files));
 
             StandIn.Ran ran =
                     StandIn.verify(
                             file,
                             "--key",
-                            vote.log.key(),
+                            mutant.log.key(),
                             "--log",
                             platform.serve(mutant.log.answers()));
 

@@ -47,22 +47,30 @@ final class Mutator {
     private final Log mode;
     private final List<LogEntry> shown;
 
-    Mutator(long seed, OperatedVote vote, Map<String, String> honest) {
+    Mutator(long seed, Map<String, String> honest) {
+        List<LogEntry> logged =
+                honest.get("entries.txt")
+                        .lines()
+                        .map(line ->
+                                new LogEntry(
+                                        OperatedVote.ID, line.substring(line.indexOf(' ') + 1)))
+                        .toList();
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         mode = Log.values()[(int) (seed % Log.values().length)];
         files = new TreeMap<>(honest);
-        log = vote.log.fork();
-        shown = new ArrayList<>(vote.shown);
+        log = new SignedLog();
+        shown = new ArrayList<>(logged);
         // The page would give away most changes, and an archive may lack it.
         files.remove("README.html");
-        for (int left = 1 + random.nextInt(3); left > 0; left--) {
+        // The first is the control.
+        for (int left = seed == 0 ? 0 : 1 + random.nextInt(3); left > 0; left--) {
             mutate();
         }
-        log.entries.addAll(mode == Log.SIGNED_ANEW ? List.of() : vote.shown);
+        log.entries.addAll(mode == Log.SIGNED_ANEW ? List.of() : logged);
         shown.stream()
                 .filter(entry ->
                         mode == Log.SIGNED_ANEW
-                                || (mode == Log.EXTENDED && !vote.shown.contains(entry)))
+                                || (mode == Log.EXTENDED && !logged.contains(entry)))
                 .forEach(log.entries::add);
         files.putAll(
                 log.proving(

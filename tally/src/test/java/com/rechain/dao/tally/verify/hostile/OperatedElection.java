@@ -57,13 +57,11 @@ final class OperatedElection {
      * @param singles the keys that stand before the group; an honest server has one
      */
     OperatedElection(SignedLog log, String rules, KeyCeremony group, BigInteger... singles) {
-        vote =
-                new OperatedVote(
-                                log,
-                                ((ObjectNode) Messages.parse(rules))
-                                        .put("secret", "belenios-3.3.0")
-                                        .toString())
-                        .open();
+        this(secretVote(log, rules), group, singles);
+    }
+
+    OperatedElection(OperatedVote unopened, KeyCeremony group, BigInteger... singles) {
+        vote = unopened.open();
         secrets =
                 Stream.concat(Stream.of(singles), IntStream.range(0, 3).mapToObj(group::share))
                         .toList();
@@ -76,6 +74,12 @@ final class OperatedElection {
         secretVote = new SecretVote(OperatedVote.ID, vote.rules, OperatedVote.CHOICES.size());
         election = secretVote.election(vote.electorateRoot(), Trustees.check(trustees).key());
         setup = vote.append(setupOf(election.text()));
+    }
+
+    static OperatedVote secretVote(SignedLog log, String rules) {
+        return new OperatedVote(
+                log,
+                ((ObjectNode) Messages.parse(rules)).put("secret", "belenios-3.3.0").toString());
     }
 
     VoteRecord setupOf(String electionText) {

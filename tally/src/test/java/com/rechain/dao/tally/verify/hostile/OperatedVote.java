@@ -53,8 +53,7 @@ final class OperatedVote {
     private static final String TITLE = "Plant <forty> trees?";
     private static final String BODY = "Along the harbour & the \"old\" road.";
     private static final String FLOW =
-            "{\"amount\":\"1\",\"ownerId\":\"%s\",\"path\":[{\"delegateId\":\"%s\"}]}"
-                    .formatted(DAN, BOB);
+            "{\"amount\":\"1\",\"ownerId\":\"%s\",\"path\":[{\"delegateId\":\"%s\"}]}";
 
     final SignedLog log;
     final Rules rules;
@@ -72,12 +71,19 @@ final class OperatedVote {
     boolean isFormat1;
 
     Instant end = END;
+    Instant firstCast = START;
+    private final String flow;
     private String result;
 
     OperatedVote(SignedLog log, String rules) {
+        this(log, rules, DAN);
+    }
+
+    OperatedVote(SignedLog log, String rules, UUID delegator) {
+        flow = FLOW.formatted(delegator, BOB);
         this.log = log;
         this.rules = Rules.parseWithDefaults(SystemName.BASIC, Messages.parse(rules)).orElseThrow();
-        String sources = HexFormat.of().formatHex(MerkleTree.leafHash(FLOW.getBytes(UTF_8)));
+        String sources = HexFormat.of().formatHex(MerkleTree.leafHash(flow.getBytes(UTF_8)));
         electorate.add(new EligibleVoter(ADA, BigInteger.valueOf(4), BigInteger.ZERO, null));
         electorate.add(new EligibleVoter(BOB, BigInteger.TWO, BigInteger.ONE, sources));
         Stream.of(CEM, DAN, INVITEE)
@@ -87,6 +93,11 @@ final class OperatedVote {
                                 new EligibleVoter(id, BigInteger.ONE, BigInteger.ZERO, null)));
         electorate.forEach(voter ->
                 weights.put(voter.voterId(), voter.ownWeight().add(voter.receivedWeight())));
+    }
+
+    OperatedVote inFormat1() {
+        isFormat1 = true;
+        return this;
     }
 
     OperatedVote open() {
@@ -140,7 +151,7 @@ final class OperatedVote {
                 weights.get(voterId),
                 rules.hash(),
                 salt(),
-                START.plusSeconds(log.entries.size()));
+                firstCast.plusSeconds(log.entries.size()));
     }
 
     /** Logs a ballot without its label, and counts it. */
@@ -215,7 +226,7 @@ final class OperatedVote {
         ObjectNode proposal =
                 Messages.object().put("id", ID.toString()).put("title", TITLE).put("body", BODY);
         CHOICES.forEach(proposal.putArray("choices")::add);
-        return proposal.set("rules", rules.toJson());
+        return proposal.put("endsAt", END.toString()).set("rules", rules.toJson());
     }
 
     /** The files of its archive. Before the result, that is the archive for trustees. */
@@ -228,12 +239,12 @@ final class OperatedVote {
                 proposal()
                         .put("format", 1)
                         .put("outcome", parsed.path("outcome").asText("TALLYING"))
-                        .without("id")
+                        .without(List.of("id", "endsAt"))
                         .toString());
         files.put("result.json", document);
         files.put("records.jsonl", lines(records.stream()));
         files.put("electorate.jsonl", lines(electorate.stream().map(EligibleVoter::canonical)));
-        files.put("flows.jsonl", FLOW + "\n");
+        files.put("flows.jsonl", flow + "\n");
         files.put(
                 "ballots.jsonl",
                 lines(

@@ -12,6 +12,7 @@ import com.rechain.dao.tally.note.InclusionProof;
 import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedNote;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -57,12 +58,25 @@ final class SignedLog {
     SignedNote checkpoint() {
         String text =
                 new Checkpoint(ORIGIN, entries.size(), base64(root(0, entries.size()))).text();
+        return new SignedNote(text, List.of(new SignedNote.Line(ORIGIN, key().encode(sign(text)))));
+    }
+
+    /** The line by which this key, as a witness, cosigns a checkpoint at the time 0. */
+    String cosignature(SignedNote note) {
+        byte[] signed =
+                ByteBuffer.allocate(72)
+                        .putLong(0)
+                        .put(sign("cosignature/v1\ntime 0\n" + note.text()))
+                        .array();
+        return "— " + ORIGIN + " " + key().forCosignatures().encode(signed) + "\n";
+    }
+
+    private byte[] sign(String text) {
         try {
             Signature signer = Signature.getInstance("Ed25519");
             signer.initSign(pair.getPrivate());
             signer.update(text.getBytes(UTF_8));
-            return new SignedNote(
-                    text, List.of(new SignedNote.Line(ORIGIN, key().encode(signer.sign()))));
+            return signer.sign();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -63,6 +63,39 @@ class VerdictTest {
     }
 
     @Test
+    void aWitnessAloneIsNoAnchor() throws Exception {
+        SignedLog witness = new SignedLog();
+        Map<String, String> files = vote.files();
+        files.merge("checkpoint.txt", witness.cosignature(vote.log.checkpoint()), String::concat);
+
+        assertVerdict(0, "UNCONFIRMED: ", zip(files), "--witness", witness.key());
+        assertVerdict(
+                0, "VERIFIED: ", zip(files), "--witness", witness.key(), "--key", fingerprint);
+    }
+
+    @Test
+    void theLogMustBeSignedByAPublishedKeyAndACopyNeedsNoKeys() throws Exception {
+        Map<String, byte[]> answers = vote.log.answers();
+        answers.put("/log/checkpoint", new SignedLog().answers().get("/log/checkpoint"));
+        Map<String, byte[]> copy = vote.log.answers();
+        copy.remove("/log/keys");
+
+        assertVerdict(
+                1, "The public log is not signed", archive(), "--log", platform.serve(answers));
+        assertVerdict(0, "keys were not compared", archive(), "--log", platform.serve(copy));
+    }
+
+    @Test
+    void aReceiptNamesItsAccount() throws Exception {
+        assertVerdict(
+                0,
+                "of the account " + OperatedVote.ADA,
+                archive(),
+                "--receipt",
+                receipt(fingerprint));
+    }
+
+    @Test
     void aReceiptIsAnAnchorIfItNamesTheKey() throws Exception {
         assertVerdict(0, "VERIFIED: ", archive(), "--receipt", receipt(fingerprint));
         assertVerdict(
