@@ -53,6 +53,7 @@ class ContractRoutesTest {
         for (Service service : Service.values()) {
             for (Map.Entry<String, JsonNode> path : contract(service).path("paths").properties()) {
                 used.add(table.find(sample(path.getKey())));
+                used.add(table.find(sample(path.getKey().replace("{level}", "entries"))));
             }
         }
 

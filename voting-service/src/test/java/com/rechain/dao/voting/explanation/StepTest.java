@@ -4,17 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.record.CertifiedResult;
+import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.system.SealedDecision;
 import com.rechain.dao.test.folder.DaoRoot;
 import com.rechain.dao.voting.support.ApiSchemas;
 import com.rechain.dao.voting.support.ReleasedVotes;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -84,10 +93,48 @@ class StepTest {
                 .containsExactly(StepCode.values());
     }
 
+    @Test
+    void aSealedVoteSaysSoAndHasNoScores() {
+        assertThat(Explanation.of(sealed()))
+                .map(Step::code)
+                .contains(StepCode.SEALED)
+                .doesNotContain(StepCode.SCORE, StepCode.QUORUM_MISSED);
+    }
+
+    /** One secret ballot, where three are needed. */
+    private static JsonNode sealed() {
+        Rules rules =
+                Rules.parseWithDefaults(
+                                SystemName.BASIC,
+                                JSON.createObjectNode()
+                                        .put("secret", "belenios-3.3.0")
+                                        .put("leastBallots", "3"))
+                        .orElseThrow();
+        Eligible eligible = new Eligible(BigInteger.TEN, 10);
+        UUID id = new UUID(1, 1);
+        CertifiedResult frame =
+                new CertifiedResult(
+                        id,
+                        id,
+                        List.of("For", "Against", "Abstain"),
+                        rules,
+                        Instant.EPOCH,
+                        Instant.EPOCH,
+                        Instant.EPOCH);
+        return Messages.parse(
+                frame.document(
+                        eligible,
+                        "00",
+                        SealedDecision.of(rules, 3, Count.ofOne(BigInteger.ONE), eligible)
+                                .orElseThrow()));
+    }
+
     private static Stream<JsonNode> counted() {
-        return Stream.concat(
-                        ExplanationCase.all().stream(),
-                        Arrays.stream(SystemName.values()).map(ExplanationCase::empty))
-                .map(ExplanationCase::result);
+        Stream<JsonNode> open =
+                Stream.concat(
+                                ExplanationCase.all().stream(),
+                                Arrays.stream(SystemName.values()).map(ExplanationCase::empty))
+                        .map(ExplanationCase::result);
+        return Stream.concat(open, Stream.of(sealed()));
     }
 }
