@@ -12,6 +12,7 @@ import com.rechain.dao.voting.log.store.LogHeadRows;
 import com.rechain.dao.voting.log.store.LogNodeRows;
 import com.rechain.dao.voting.log.store.LogQueueRows;
 import com.rechain.dao.voting.log.store.LogQueueRows.Queued;
+import com.rechain.dao.voting.log.store.SignedCheckpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -38,6 +39,7 @@ public final class Sequencer {
     private final int shards;
     private volatile @Nullable Instant oldestQueued;
     private boolean hasFormat;
+    private boolean hasSeenOwnKey;
 
     /**
      * @param shards a multiple of the number of the schema's shards
@@ -79,7 +81,7 @@ public final class Sequencer {
                         ? LogQueueRows.oldest(connection, MAX_ROWS)
                         : List.of();
         oldestQueued = queued.isEmpty() ? null : queued.getFirst().queuedAt();
-        if (queued.isEmpty() && head.signed() != null) {
+        if (queued.isEmpty() && !needsSignature(head.signed())) {
             return leads ? Step.LEADING : Step.IDLE;
         }
         if (!leads && !LogHeadRows.lead(connection, id)) {
@@ -117,6 +119,7 @@ public final class Sequencer {
             return false;
         }
         origins.published(checkpoint);
+        hasSeenOwnKey = true;
         // Last, so that the entries of a sequencer that stops before this are found again.
         for (List<Queued> ofShard :
                 batch.stream()
@@ -126,6 +129,19 @@ public final class Sequencer {
         }
         oldestQueued = null;
         return true;
+    }
+
+    /** A rotated key signs at once, and only once: instances with the earlier key may still run. */
+    private boolean needsSignature(@Nullable SignedCheckpoint signed) {
+        if (signed == null) {
+            return true;
+        }
+        hasSeenOwnKey =
+                hasSeenOwnKey
+                        || signed.note()
+                                .signatureBy(signer.checkpointKey(signed.origin()))
+                                .isPresent();
+        return !hasSeenOwnKey;
     }
 
     private static List<Queued> batchOf(List<Queued> queued) {

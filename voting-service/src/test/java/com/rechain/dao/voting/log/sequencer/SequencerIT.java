@@ -95,6 +95,31 @@ class SequencerIT {
     }
 
     @Test
+    void aSequencerThatStartsWithAnotherKeySignsWithoutANewEntry() {
+        PublicLog.grow(primary, 1);
+        Checkpoint last = PublicLog.checkpoint();
+        String ofAnotherKey = last.text() + "\n— " + last.origin() + " " + "A".repeat(91) + "=\n";
+        update(
+                "UPDATE log_head SET checkpoint = ? WHERE lane = 0 AND size = ?",
+                ofAnotherKey,
+                last.size());
+        Sequencer started =
+                new Sequencer(
+                        new Origins("localhost:8080", signer, () -> {}), signer, ShardSlot.COUNT);
+
+        Votes.await(() -> {
+            primary.call(started::step);
+            return primary.call(LogHeadRows::find)
+                    .signed()
+                    .note()
+                    .signatureBy(signer.checkpointKey(last.origin()))
+                    .isPresent();
+        });
+
+        assertThat(PublicLog.checkpoint().origin()).isEqualTo(last.origin());
+    }
+
+    @Test
     void aLeaseKeepsOthersOutUntilItEnds() {
         PublicLog.note();
         update(
