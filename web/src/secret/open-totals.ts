@@ -33,8 +33,9 @@ export async function checkOpening(
   const share = await keys.open(encryptedShare);
   const zip = await api.file("/api/v1/proposals/{id}/ballots/export/encrypted-archive", { path });
   const result = JSON.parse(await (await Archive.open(zip)).text("result.json"));
+  const unopened = { ...vote, outcome: "TALLYING", result, isUnopened: true };
   // The whole log: anywhere in it, the same vote could stand with more ballots.
-  const { findings, read } = await verifyVote(zip, { ...vote, outcome: "TALLYING", result }, onProgress, Infinity);
+  const { findings, read } = await verifyVote(zip, unopened, onProgress, Infinity);
   // A share has the key of the log only since its second format.
   const posesAsOld = findings.reliesOnFormat1 && share.logKey !== undefined;
   if (posesAsOld || !read?.secret || read.signer === null || findings.wrong.size > 0) {

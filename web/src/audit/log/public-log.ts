@@ -31,16 +31,16 @@ export async function fetchLogKey(checkpoint?: Checkpoint): Promise<string | nul
   return signerOf(checkpoint ?? (await fetchCheckpoint()), await fetchKeys());
 }
 
-/** The tiles of the log at one size. Keeps the last one, because they are read in order. */
+/** The tiles of the log at one checkpoint. Keeps the last one, because they are read in order. */
 export class Tiles {
   private last: { path: string; bytes: Uint8Array<ArrayBuffer> } | null = null;
 
-  constructor(private readonly size: number) {}
+  constructor(private readonly log: Checkpoint) {}
 
   async entry(position: number): Promise<Uint8Array<ArrayBuffer>> {
     // Each has its length before it, in two bytes.
     const at = (position % WIDTH) * (2 + ENTRY_LENGTH) + 2;
-    return (await this.tile("entries", position, this.size)).slice(at, at + ENTRY_LENGTH);
+    return (await this.tile("entries", position, this.log.size)).slice(at, at + ENTRY_LENGTH);
   }
 
   /** The root of a subtree whose size is a power of two; null for other ranges. */
@@ -51,7 +51,7 @@ export class Tiles {
     }
     const node = async (number: number) => {
       const at = (number % WIDTH) * HASH_LENGTH;
-      return (await this.tile(level, number, Math.floor(this.size / span))).slice(at, at + HASH_LENGTH);
+      return (await this.tile(level, number, Math.floor(this.log.size / span))).slice(at, at + HASH_LENGTH);
     };
     return 2 ** Math.round(Math.log2(to - from)) === to - from
       ? rootOf(from / span, to / span, (first, end) => (end - first === 1 ? node(first) : null))
@@ -66,7 +66,9 @@ export class Tiles {
     const width = items - index * WIDTH;
     const path = `tile/${level}/${groups}${width < WIDTH ? `.p/${width}` : ""}`;
     if (this.last?.path !== path) {
-      this.last = { path, bytes: new Uint8Array(await (await fetchLog(path)).arrayBuffer()) };
+      // Browsers keep full tiles for a year, and a restore changes them together with the origin.
+      const response = await fetchLog(`${path}?origin=${encodeURIComponent(this.log.origin)}`);
+      this.last = { path, bytes: new Uint8Array(await response.arrayBuffer()) };
     }
     return this.last.bytes;
   }

@@ -53,7 +53,7 @@ async function continues(later: Checkpoint, earlier: Checkpoint): Promise<boolea
   if (earlier.size === 0) {
     return true;
   }
-  const tiles = new Tiles(later.size);
+  const tiles = new Tiles(later);
   const read = new Map<string, Promise<Hash> | null>();
   const subtree = (from: number, to: number) => {
     const range = `${from} ${to}`;

@@ -50,12 +50,13 @@ const withoutName = (key: string) => key.split("+").slice(2).join("+");
 async function search(
   proposalId: string,
   { gaps, span: [first, end] }: Entries,
-  { size, root }: Checkpoint,
+  checkpoint: Checkpoint,
   [from, to]: [number, number],
   findings: Findings,
   onProgress: (part: number) => void,
 ): Promise<void> {
-  const tiles = new Tiles(size);
+  const { size, root } = checkpoint;
+  const tiles = new Tiles(checkpoint);
   const change = toHex(await entryOf(NO_PROPOSAL, fromHex(await sha256Hex("rechain-dao log format 2"))));
   const leaf = async (position: number) => {
     const entry = await tiles.entry(position);

@@ -17,10 +17,9 @@ export interface ShownVote {
   result: ResultDocument;
   /** How the page writes weights; missing if it takes that from the log. */
   scale?: WeightScale;
+  /** Set by a trustee's device, and never from an answer of the platform: `result` has only times and ids. */
+  isUnopened?: boolean;
 }
-
-/** False for a secret vote whose totals are still encrypted: its `result` has only times and ids. */
-export const hasResult = ({ rules, outcome }: ShownVote): boolean => !(rules.secret && outcome === "TALLYING");
 
 export interface LoggedRecord {
   /** Its place among the entries of the vote. */
@@ -113,7 +112,7 @@ function kindsOf(vote: ShownVote): unknown[] {
     ...["PUBLISHED", "ELECTORATE", "END_MOVED", "BALLOT"],
     ...(vote.rules.secret ? ["SECRET_SETUP", "SECRET_TALLY"] : []),
     ...(vote.rules.inviteesEligible ? ["INVITEE_ADMITTED"] : []),
-    ...(hasResult(vote) ? ["RESULT"] : []),
+    ...(vote.isUnopened ? [] : ["RESULT"]),
   ];
 }
 
@@ -141,7 +140,7 @@ async function compare(records: Records, vote: ShownVote, hasEntries: boolean, f
     const shown = scale && { weightDecimals: String(scale.weightDecimals ?? 0), weightUnit: scale.weightUnit ?? null };
     expectOne("ELECTORATE", { merkleRoot: result.electorateRoot, ...shown }, "electorate");
   }
-  if (hasEntries && hasResult(vote)) {
+  if (hasEntries && !vote.isUnopened) {
     expectOne("RESULT", { resultHash: await sha256Hex(canonicalJson(result)) }, "result");
     const steps = records.all.filter(({ fields }) => fields.kind !== "INVITEE_ADMITTED");
     findings.require(steps.at(-1)?.fields.kind === "RESULT", "result");

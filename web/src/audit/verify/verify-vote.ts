@@ -12,7 +12,7 @@ import { checkElectorate, type Electorate } from "./electorate";
 import { checkEntries, type Entries } from "./entries";
 import { Findings } from "./findings";
 import { searchLog } from "./log-search";
-import { checkRecords, hasResult, type Records, type ShownVote } from "./records";
+import { checkRecords, type Records, type ShownVote } from "./records";
 
 /** What was read from an archive. */
 export interface VerifiedVote {
@@ -155,7 +155,7 @@ async function check(
     resultHash,
     isSealed,
   };
-  if (!hasResult(vote) || (rules.secret && secret === null)) {
+  if (vote.isUnopened || (rules.secret && secret === null)) {
     return read;
   }
   if (secret && !findings.require(secret.sums ? !(isSealed && records.isFormat2) : isSealed, "encrypted")) {

@@ -43,7 +43,7 @@ export function ProposalSidebar({ proposal, context, onChange }: Props) {
       </Section>
       {state !== "DRAFT" && (
         <Section title={text("rules")}>
-          <VoteRules system={system} rules={rules ?? {}} scale={proposal} />
+          <VoteRules system={rules?.system ?? system} rules={rules ?? {}} scale={proposal} />
           {actions.length === 0 && <p class="quiet small">{text("no-actions")}</p>}
         </Section>
       )}

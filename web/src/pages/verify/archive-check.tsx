@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Problem } from "../../api/problem";
 import { parseFingerprint } from "../../audit/log/note";
 import type { ArchiveSource } from "../../audit/verify/archive";
-import { hasResult, type ShownVote } from "../../audit/verify/records";
+import type { ShownVote } from "../../audit/verify/records";
 import type { Verification } from "../../audit/verify/verify-vote";
 import { withKey } from "../../audit/verify/with-key";
 import { Field } from "../../components/form/field";
@@ -79,7 +79,7 @@ export function ArchiveCheck({ source, isOfLog }: Props) {
 async function check({ source, isOfLog }: Props, onProgress: (part: number) => void): Promise<Outcome> {
   const { readVote, verifyArchive, withLog } = await import("../../audit/verify/verify-vote");
   const vote = await readVote(source).catch(() => null);
-  if (vote === null || !hasResult(vote)) {
+  if (vote === null || vote.outcome === "TALLYING") {
     return vote === null ? "no-archive" : "no-result";
   }
   const verified = await verifyArchive(source, vote, onProgress);

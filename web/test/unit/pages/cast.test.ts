@@ -5,6 +5,7 @@ import type { Schemas } from "../../../src/api/types";
 import { canonicalJson } from "../../../src/audit/canonical-json";
 import { preferOwnReceipt } from "../../../src/audit/own-receipt";
 import { sha256Hex } from "../../../src/audit/sha256";
+import { ballotSpecOf } from "../../../src/pages/proposal/vote/ballot-spec";
 import {
   matchesStoredBallot,
   newPendingBallot,
@@ -95,6 +96,10 @@ it("checks the receipt that it got for a secret ballot, whatever the platform ha
 
   expect(preferOwnReceipt({ receipt: swapped }, receipt)).toEqual({ receipt });
   expect(preferOwnReceipt({ receipt, receiptSignature: "signed" }, receipt).receiptSignature).toBe("signed");
+});
+
+it("shows the form of the frozen rules, whatever system the platform names beside them", () => {
+  expect(ballotSpecOf({ system: "approval", rules: { system: "score" }, choices: [], body: "" }).system).toBe("score");
 });
 
 it("knows its ballot again, however the server writes it", () => {

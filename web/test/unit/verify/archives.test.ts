@@ -24,6 +24,7 @@ const FOUND = {
   "cut-before-the-result": ["weight", "recount"],
   "edited-proposal": ["wording"],
   "another-order": ["entries"],
+  "secret-still-encrypted": ["result"],
   "secret-two-votes": ["encrypted"],
   "secret-copied-ballot": ["encrypted"],
   "secret-other-credential": ["ballot"],
@@ -32,7 +33,7 @@ const FOUND = {
   "secret-wrong-decryption": ["encrypted"],
   "secret-changed-weight": ["encrypted"],
 };
-const PROVED = ["untouched", "secret-untouched", "secret-in-browser", "secret-still-encrypted"];
+const PROVED = ["untouched", "secret-untouched", "secret-in-browser"];
 
 async function verify(name, change = (shown) => shown) {
   const zip = new Blob([readFileSync(new URL(`${name}.zip`, FOLDER))]);
@@ -52,7 +53,9 @@ it.each(PROVED)("proves %s", async (name) => {
 });
 
 it.each(Object.entries(FOUND))("rejects %s", async (name, kinds) => {
-  expect((await verify(name)).wrong).toEqual(expect.arrayContaining(kinds));
+  const asRecorded = (shown) => ({ ...shown, isUnopened: shown.outcome === "TALLYING" && !kinds.includes("result") });
+
+  expect((await verify(name, asRecorded)).wrong).toEqual(expect.arrayContaining(kinds));
 });
 
 it.each([{ title: "Another title" }, { body: "Plant four trees." }, { choices: ["Against", "For", "Abstain"] }])(
@@ -61,6 +64,13 @@ it.each([{ title: "Another title" }, { body: "Plant four trees." }, { choices: [
     expect((await verify("untouched", (shown) => ({ ...shown, ...change }))).wrong).toContain("wording");
   },
 );
+
+it("proves encrypted totals only to a trustee, whatever outcome the platform names", async () => {
+  expect(await verify("secret-still-encrypted", (shown) => ({ ...shown, isUnopened: true }))).toEqual({
+    wrong: [],
+    isProved: true,
+  });
+});
 
 it("rejects a file that is no archive", async () => {
   const { findings, read } = await verifyArchive(new Blob(["<html>"]), { result: {} }, () => {});

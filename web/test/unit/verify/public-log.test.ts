@@ -23,7 +23,7 @@ beforeEach(() => {
   log = createLog();
   forgetCheckpoint();
   vi.stubGlobal("fetch", async (path) => {
-    const body = log.at(path);
+    const body = log.at(path.split("?")[0]);
     return new Response(body, { status: body === null ? 404 : 200 });
   });
 });
@@ -53,6 +53,25 @@ it("finds a log that has lost its end, and tells a restore from it", async () =>
 
   expect(await continueLog(checkpoint())).toBe("stale");
   expect(await continueLog({ ...checkpoint(), origin: "localhost/log/00000002" })).toBe("restored");
+});
+
+it("takes no cached tile from before a restore", async () => {
+  const [cache, uncached] = [new Map(), fetch];
+  vi.stubGlobal("fetch", async (path) =>
+    cache
+      .set(path, cache.get(path) ?? (await uncached(path)))
+      .get(path)
+      .clone(),
+  );
+  await continueLog(growTo(100));
+  await continueLog(growTo(300));
+  log.entries.length = 100;
+  forgetCheckpoint();
+  const restored = (size) => ({ ...growTo(size, "a later vote"), origin: "localhost/log/00000002" });
+
+  await continueLog(restored(200));
+
+  expect(await continueLog(restored(310))).toBeNull();
 });
 
 it("refuses forged signatures", async () => {

@@ -33,7 +33,7 @@ export function serve(answers) {
       sent.push(body);
       return new Response(null, { status: 204 });
     }
-    const [path, width] = address.split(".p/");
+    const [path, width] = address.split("?")[0].split(".p/");
     const length = width ? width * (path.includes("entries") ? 50 : 32) : answers[path]?.length;
     return length <= answers[path]?.length
       ? new Response(answers[path].subarray(0, length))

@@ -53,6 +53,11 @@ final class LogSearch {
                                         "The platform's /log/checkpoint is no checkpoint."));
         Checkpoint live = Checkpoint.in(note).orElseThrow();
         checkKeys(note, head.keys());
+        if (!live.origin().equals(archived.origin())) {
+            findings.note(
+                    "The log is now %s, as after a restore from a backup. If it has lost entries, download the archive again and compare the results.",
+                    live.origin());
+        }
         // A cache may have an older checkpoint than the archive.
         long size = Math.max(live.size(), archived.size());
         own.ifPresent(known ->
@@ -96,9 +101,8 @@ final class LogSearch {
         try {
             published = platform.readKeys();
         } catch (CannotVerifyException e) {
-            findings.note(
-                    "The archive's keys were not compared with the platform's. %s",
-                    String.valueOf(e.getMessage()));
+            findings.note("%s", String.valueOf(e.getMessage()));
+            findings.cannotProve("that the archive's keys are the platform's");
             return;
         }
         findings.require(

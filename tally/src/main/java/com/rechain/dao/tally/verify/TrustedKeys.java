@@ -13,6 +13,8 @@ record TrustedKeys(List<NoteKey> whole, List<Fingerprint> fingerprints) {
         List<Fingerprint> fingerprints = new ArrayList<>();
         for (String text : typed) {
             NoteKey.parse(text.strip()).ifPresent(whole::add);
+            // After a restore, the same key has another name.
+            NoteKey.parse(text.strip()).map(NoteKey::fingerprint).ifPresent(fingerprints::add);
             Fingerprint.parse(text).ifPresent(fingerprints::add);
             if (NoteKey.parse(text.strip()).isEmpty() && Fingerprint.parse(text).isEmpty()) {
                 throw new CannotVerifyException(

@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 
 /** A public log in memory, under a key that its operator holds. It has fewer than 256 entries. */
 final class SignedLog {
-    static final String ORIGIN = "vote.example.org/log/5f1c9be0";
+    String origin = "vote.example.org/log/5f1c9be0";
 
     final List<LogEntry> entries = new ArrayList<>();
     private final KeyPair pair;
@@ -52,13 +52,13 @@ final class SignedLog {
 
     NoteKey key() {
         byte[] encoded = pair.getPublic().getEncoded();
-        return NoteKey.of(ORIGIN, Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
+        return NoteKey.of(origin, Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
     }
 
     SignedNote checkpoint() {
         String text =
-                new Checkpoint(ORIGIN, entries.size(), base64(root(0, entries.size()))).text();
-        return new SignedNote(text, List.of(new SignedNote.Line(ORIGIN, key().encode(sign(text)))));
+                new Checkpoint(origin, entries.size(), base64(root(0, entries.size()))).text();
+        return new SignedNote(text, List.of(new SignedNote.Line(origin, key().encode(sign(text)))));
     }
 
     /** The line by which this key, as a witness, cosigns a checkpoint at the time 0. */
@@ -68,7 +68,7 @@ final class SignedLog {
                         .putLong(0)
                         .put(sign("cosignature/v1\ntime 0\n" + note.text()))
                         .array();
-        return "— " + ORIGIN + " " + key().forCosignatures().encode(signed) + "\n";
+        return "— " + origin + " " + key().forCosignatures().encode(signed) + "\n";
     }
 
     private byte[] sign(String text) {

@@ -74,7 +74,7 @@ class VerdictTest {
     }
 
     @Test
-    void theLogMustBeSignedByAPublishedKeyAndACopyNeedsNoKeys() throws Exception {
+    void theLogMustBeSignedByAPublishedKeyAndWithoutKeysHasLimits() throws Exception {
         Map<String, byte[]> answers = vote.log.answers();
         answers.put("/log/checkpoint", new SignedLog().answers().get("/log/checkpoint"));
         Map<String, byte[]> copy = vote.log.answers();
@@ -82,7 +82,17 @@ class VerdictTest {
 
         assertVerdict(
                 1, "The public log is not signed", archive(), "--log", platform.serve(answers));
-        assertVerdict(0, "keys were not compared", archive(), "--log", platform.serve(copy));
+        assertVerdict(0, "VERIFIED WITH LIMITS: ", archive(), "--log", platform.serve(copy));
+    }
+
+    @Test
+    void aRestoreIsNamedAndKeepsTheKey() throws Exception {
+        Path kept = archive();
+        String key = vote.log.key().toString();
+        vote.log.origin = "vote.example.org/log/00000002";
+
+        assertVerdict(0, "VERIFIED: ", archive(), "--key", key);
+        assertVerdict(0, "as after a restore", kept, "--log", platform.serve(vote.log.answers()));
     }
 
     @Test
