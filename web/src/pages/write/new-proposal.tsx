@@ -95,7 +95,7 @@ function FirstStepForm({ space, settings }: { space: Schemas["Space"]; settings:
       .post("/api/v1/proposals", { body: draft, key: idempotencyKey(draft) })
       .catch(rethrowTranslated);
     startDraftSession(created);
-    saveDuration(created.data.id, defaultDuration(settings));
+    saveDuration(created.data.id, defaultDuration(settings), endsAt);
     sent();
     // Going back leads to the draft, not to an empty form.
     history.replaceState({ scroll: 0 }, "", `/write/${created.data.id}`);

@@ -42,8 +42,10 @@ describe("the end of a vote", () => {
   });
 
   it("moves with the publishing, unless its author chose a date", () => {
-    saveDuration("1", 3 * 86_400);
+    saveDuration("1", 3 * 86_400, draft.endsAt);
     expect(endIfPublished(draft, now).toISOString()).toBe("2026-12-27T13:00:00.000Z");
+    const setElsewhere = "2027-01-20T18:00:00.000Z";
+    expect(endIfPublished({ ...draft, endsAt: setElsewhere }, now).toISOString()).toBe(setElsewhere);
     saveDuration("1", null);
     expect(endIfPublished(draft, now).toISOString()).toBe("2026-12-25T12:00:00.000Z");
   });

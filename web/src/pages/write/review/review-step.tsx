@@ -20,7 +20,7 @@ import { closeDraftSession, type DraftSession } from "../draft/draft-session";
 import { clearSteps, type StepName, unsavedSteps } from "../draft/use-autosaved-step";
 import { effectiveRules, hasOptions, type Rules } from "../draft-rules";
 import { stepPath } from "../step-list";
-import { endIfPublished, saveDuration } from "../time/duration";
+import { endIfPublished, readDuration, saveDuration } from "../time/duration";
 import { toInstant } from "../time/time-zone";
 import { adviceFor } from "./advice";
 import { describePublishError, publishBlocker } from "./publish-blockers";
@@ -113,6 +113,7 @@ async function renewEnd(session: DraftSession): Promise<void> {
   const endsAt = toInstant(endIfPublished(draft));
   if (Date.parse(endsAt) !== Date.parse(draft.endsAt)) {
     await session.save({ endsAt });
+    saveDuration(draft.id, readDuration(draft), endsAt);
   }
 }
 

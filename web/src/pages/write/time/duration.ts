@@ -29,22 +29,24 @@ const draftKey = (id: string) => `write/${id}/length`;
 
 /**
  * The chosen duration in seconds; null for a fixed end. The server only stores an end, and a vote that starts on
- * publication must not shrink while its author writes, so the device stores the duration.
+ * publication must not shrink while its author writes, so the device stores the duration. It holds until the end is
+ * changed elsewhere.
  */
-export function readDuration(id: string): number | null {
-  return readDraft<number>(draftKey(id));
+export function readDuration({ id, endsAt }: Pick<Window, "id" | "endsAt">): number | null {
+  const saved = readDraft<{ seconds: number; endsAt: string }>(draftKey(id));
+  return saved && Date.parse(saved.endsAt) === Date.parse(endsAt) ? saved.seconds : null;
 }
 
-export function saveDuration(id: string, seconds: number | null): void {
+export function saveDuration(id: string, seconds: number | null, endsAt?: string): void {
   if (seconds === null) {
     removeDraft(draftKey(id));
   } else {
-    writeDraft(draftKey(id), seconds);
+    writeDraft(draftKey(id), { seconds, endsAt });
   }
 }
 
 /** When the vote ends if the draft is published now. */
 export function endIfPublished({ id, startsAt, endsAt }: Window, now = new Date()): Date {
-  const length = startsAt === null ? readDuration(id) : null;
+  const length = startsAt === null ? readDuration({ id, endsAt }) : null;
   return length === null ? new Date(endsAt) : endAfter(length, now);
 }

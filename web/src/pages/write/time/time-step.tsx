@@ -35,8 +35,9 @@ export default function TimeStep({ session, settings, member }: StepProps) {
     if (validateTimes(times, zone).some((error) => error !== null)) {
       return null;
     }
-    saveDuration(session.id, times.length === "own" ? null : Number(times.length));
-    return { ...windowOf(times, zone), ...rulesPatch(rules, times.rules) };
+    const chosen = windowOf(times, zone);
+    saveDuration(session.id, times.length === "own" ? null : Number(times.length), chosen.endsAt);
+    return { ...chosen, ...rulesPatch(rules, times.rules) };
   });
   const { value, change } = step;
   const send = async () => {
@@ -125,7 +126,7 @@ function timesOf(draft: Schemas["Proposal"], settings: Schemas["SpaceSettings"],
       draft.startsAt === null
         ? `${toZonedInput(tomorrow, zone).slice(0, 11)}09:00`
         : toZonedInput(new Date(draft.startsAt), zone),
-    length: String(durationOptions(settings).find((seconds) => seconds === readDuration(draft.id)) ?? "own"),
+    length: String(durationOptions(settings).find((seconds) => seconds === readDuration(draft)) ?? "own"),
     end: toZonedInput(new Date(draft.endsAt), zone),
     rules: draft.rules ?? {},
   };
