@@ -24,8 +24,8 @@ export async function acceptReceipt(receipt: Receipt, sent: Cast & Pick<Receipt,
   return true;
 }
 
-/** The receipt that this device has kept, if the platform hands out another one. */
-export function preferOwnReceipt(handed: KeptReceipt, cast: Cast): KeptReceipt {
+/** The receipt that this device has kept, if the platform hands out another one or none. */
+export function preferOwnReceipt(handed: KeptReceipt | null, cast: Cast): KeptReceipt | null {
   const own: Receipt | null = JSON.parse(localStorage.getItem(storageKey(cast)) ?? "null");
-  return own === null || own.ballotHash === handed.receipt.ballotHash ? handed : { receipt: own };
+  return own === null || own.ballotHash === handed?.receipt.ballotHash ? handed : { receipt: own };
 }

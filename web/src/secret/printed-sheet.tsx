@@ -36,7 +36,7 @@ export function PrintedSheet({ spaceName, code, children }: Props) {
       formatCode(code),
       text("sheet.hint"),
       ...known.map((pair) => pair.join(" ")),
-      text("sheet.when", { address: location.host }),
+      text("sheet.when.file", { address: location.host }),
       link,
     ];
     saveFile(new File([`${lines.join("\n\n")}\n`], `${text("sheet.file")}-${handle}.txt`, { type: "text/plain" }));

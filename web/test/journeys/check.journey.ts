@@ -41,8 +41,8 @@ it("finds a signed receipt of a running vote in the log, and refuses a forged or
   expect(signed.keyFingerprint).toBe(log.fingerprint);
   await page.getByText(log.fingerprint).waitFor();
   await page.getByRole("link", { name: "Check the receipt" }).click();
-  const check = (file) =>
-    page
+  const check = (file, on = page) =>
+    on
       .getByLabel("The file of your receipt")
       .setInputFiles({ name: "receipt.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(file)) });
 
@@ -61,6 +61,14 @@ it("finds a signed receipt of a running vote in the log, and refuses a forged or
   mine.set(vote.id, { ...mine.get(vote.id), receipt: undefined, revision: signed.receipt.revision + 1 });
   await check(signed);
   await page.getByText("A later vote in your name has replaced this one.").waitFor();
+
+  mine.delete(vote.id);
+  await press(page, "Check my stored vote");
+  await page.getByText("The platform has no vote of yours").waitFor();
+
+  const other = await open(`/p/${vote.id}/check`, { as: people[1].handle });
+  await check(signed, other);
+  await other.getByText("It is not the receipt of your account.").waitFor();
 });
 
 it("checks an archive from the disk without an account, and also offline with the key's fingerprint", async () => {

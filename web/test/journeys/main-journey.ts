@@ -74,7 +74,7 @@ async function checkResult(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Check the result" }).first().click();
   await button(page, "Count all votes").click();
   await page.getByText("Your browser came to the same result, to the last digit").waitFor();
-  await expect.poll(() => page.locator(".findings .right").count()).toBe(6);
+  await expect.poll(() => page.locator(".findings .right").count()).toBe(7);
 }
 
 /** On the platform, a vote opens a moment after it is published, and the demo gets its results after the start. */

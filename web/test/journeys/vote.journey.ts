@@ -332,7 +332,7 @@ describe.each(SYSTEMS)("%s", (system) => {
     await page.goto(`${pathOf(TITLE)}/check`);
     await page.getByRole("button", { name: "افرز جميع الأصوات" }).click();
     await page.getByText("توصل متصفحك إلى النتيجة نفسها").waitFor();
-    expect(await page.locator(".findings .right").count()).toBe(6);
+    expect(await page.locator(".findings .right").count()).toBe(7);
     expect(await page.locator(".findings .wrong").count()).toBe(0);
     await expectAccessible(page);
   });

@@ -109,16 +109,13 @@ it("elects three of five", async () => {
   expect(new Set(digits.map(String)).size).toBe(1);
   const sheet = await scanSheet(trustees[2]);
   // A platform that reports other numbers than the trustees have signed.
-  await trustees[0].page.context().route(
-    "**/api/v1/spaces/*/trustees",
-    async (route) => {
-      const json = await (await route.fetch()).json();
-      await route.fulfill({ json: { ...json, ready: { ...json.ready, threshold: 3 } } });
-    },
-    { times: 1 },
-  );
+  await trustees[0].page.context().route("**/api/v1/spaces/*/trustees", async (route) => {
+    const json = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...json, ready: { ...json.ready, threshold: 3 } } });
+  });
   await trustees[0].page.reload();
   await trustees[0].sees("The platform shows another group");
+  await trustees[0].page.context().unroute("**/api/v1/spaces/*/trustees");
 
   const id = await writeElection(admin, space);
   // The form offers no vote that is as short as a test.
@@ -143,8 +140,10 @@ it("elects three of five", async () => {
 
   const [, undecided, blank] = trustees;
   // No ballot leaves before its voter could see who holds the key.
-  await blank.page.context().route("**/ballot/credential", (route) => route.fulfill({ status: 400 }), { times: 1 });
+  await blank.page.context().route("**/ballot/credential", (route) => route.fulfill({ status: 400 }));
   await Promise.all([undecided, blank].map(({ page }) => page.goto(`/p/${id}#vote`)));
+  await blank.page.getByRole("button", { name: "Cast a blank ballot", disabled: false }).waitFor();
+  await blank.page.context().unroute("**/ballot/credential");
   await blank.tap("button", "Cast a blank ballot");
   await blank.sees("Your choice is not sent yet.");
   await blank.sees(/needs 2 of 3 trustees/);

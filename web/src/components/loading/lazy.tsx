@@ -13,6 +13,7 @@ export function lazy<P extends object>(
   load: () => Promise<{ default: ComponentType<P> }>,
   areas: readonly string[],
   fallback: ComponentChildren,
+  when: "near" | "at-once" = "near",
 ): ComponentType<P> {
   let loaded: ComponentType<P> | null = null;
   return function Lazy(props: P) {
@@ -31,7 +32,7 @@ export function lazy<P extends object>(
     }, []);
     useEffect(() => {
       // The URL's fragment may point into this component.
-      if (loaded === null && (isNear || location.hash !== "")) {
+      if (loaded === null && (isNear || when === "at-once" || location.hash !== "")) {
         begin();
       }
     }, [begin, isNear]);

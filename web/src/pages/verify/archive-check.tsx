@@ -17,7 +17,7 @@ import { Verdict } from "../proposal/audit/verdict";
 
 const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
-const ArchivedVote = lazy(() => import("./archived-vote"), ["result", "rules"], null);
+const ArchivedVote = lazy(() => import("./archived-vote"), ["result", "rules"], null, "at-once");
 
 interface Props {
   source: ArchiveSource;

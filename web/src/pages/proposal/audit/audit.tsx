@@ -21,7 +21,7 @@ import { ResultCheck } from "./result-check";
 import { RulesCheck } from "./rules-check";
 import { useVerifier } from "./use-verifier";
 
-const AuditorLink = lazy(() => import("./auditor-link"), [], null);
+const AuditorLink = lazy(() => import("./auditor-link"), [], null, "at-once");
 
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
@@ -70,16 +70,19 @@ function Checks({ proposal, result }: { proposal: Schemas["Proposal"]; result: S
   }
   return (
     <>
-      <Section title={text(result ? "count" : "hashes")}>
-        {result && verifier ? (
+      {result && verifier && (
+        <Section title={text("count")}>
           <ResultCheck result={result.result} verifier={verifier} />
-        ) : (
-          <RulesCheck proposal={proposal} />
-        )}
-      </Section>
+        </Section>
+      )}
       <Section title={text("receipt")}>
         <ReceiptCheck proposal={proposal} verifier={verifier} />
       </Section>
+      {!result && (
+        <Section title={text("hashes")}>
+          <RulesCheck proposal={proposal} />
+        </Section>
+      )}
       {result && (
         <Section title={text("archive")}>
           <Downloads id={proposal.id} isSecret={!!proposal.rules?.secret} />

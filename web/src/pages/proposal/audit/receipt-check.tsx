@@ -1,6 +1,7 @@
 import { useId, useRef, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
+import type { Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import { preferOwnReceipt } from "../../../audit/own-receipt";
 import { type KeptReceipt, readReceipt } from "../../../audit/receipt";
@@ -41,13 +42,13 @@ export function ReceiptCheck({ proposal, verifier }: Props) {
   const [checked, setChecked] = useState<Checked | null>(null);
   const [error, setError] = useState<string | null>(null);
 
-  const check = async (find: () => Promise<KeptReceipt | null>) => {
+  const check = async (find: () => Promise<KeptReceipt | null>, ifNone = text("receipt.none")) => {
     setError(null);
     setChecked(null);
     try {
       const kept = await find();
       if (kept === null) {
-        setError(text("receipt.none"));
+        setError(ifNone);
         return;
       }
       const findings = new Findings();
@@ -63,9 +64,11 @@ export function ReceiptCheck({ proposal, verifier }: Props) {
       field.current.value = "";
     }
     return check(async () => {
-      const { data } = await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } });
-      return preferOwnReceipt(data, { proposalId: proposal.id, voterId });
-    });
+      const stored = await api
+        .get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } })
+        .catch((problem: Problem) => (problem.status === 404 ? null : Promise.reject(problem)));
+      return preferOwnReceipt(stored?.data ?? null, { proposalId: proposal.id, voterId });
+    }, text("receipt.no-vote"));
   };
 
   return (

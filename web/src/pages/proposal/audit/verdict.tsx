@@ -54,7 +54,7 @@ export function Verdict({ result, findings, read, anchor }: Verification & { res
       {admitted.count > 0 && (
         <p>{text("admitted", { number: admitted.count, weight: formatWeight(admitted.weight, scale) })}</p>
       )}
-      {read.group && (
+      {anchor && read.group && (
         <p>
           {text("group")} <Hash of={formatFingerprint(read.group)} />
         </p>
