@@ -13,10 +13,26 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Measures votes with the public log, in turns with the last commit that had none. */
-public final class LogBenchmark implements Benchmark {
-    private static final String COMMIT = "331e93c4";
-    private static final String FOLDER = "DAO_PERF_WITHOUT_LOG";
+/**
+ * Measures what a part of the public log costs, in turns with the last commit without it.
+ *
+ * @param variable names the folder of that commit
+ */
+public record LogBenchmark(String row, String part, String commit, String variable)
+        implements Benchmark {
+    public static final LogBenchmark WHOLE_LOG =
+            new LogBenchmark(
+                    "log",
+                    "signed receipts and the public log",
+                    "331e93c4",
+                    "DAO_PERF_WITHOUT_LOG");
+    public static final LogBenchmark LABELS =
+            new LogBenchmark(
+                    "labels",
+                    "the labels of ballots in the log",
+                    "685fd273",
+                    "DAO_PERF_WITHOUT_LABELS");
+
     private static final Target HELD = Target.of("rate held", "/s").ratioAtLeast(0.9);
     private static final Target CPU = Target.of("CPU for a vote at 600/s", "µs");
     private static final int RATE = 600;
@@ -26,9 +42,9 @@ public final class LogBenchmark implements Benchmark {
     @Override
     public BenchmarkDeclaration declaration() {
         return BenchmarkDeclaration.of(
-                "log",
-                "Votes with signed receipts and the public log.",
-                "the commit " + COMMIT + ", which has neither",
+                row,
+                "Votes with " + part + ".",
+                "the commit " + commit + ", without them",
                 "Two platforms without AOT caches, loaded in turns by 100 members on 100 proposals."
                         + " A rate is held if nothing fails and p99 stays within 250 ms for 4 s.",
                 HELD,
@@ -37,15 +53,16 @@ public final class LogBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-        String folder = System.getenv(FOLDER);
+        String folder = System.getenv(variable);
         if (folder == null) {
             trial.figures()
-                    .missing("%s names no checkout of %s that is built".formatted(FOLDER, COMMIT));
+                    .missing(
+                            "%s names no checkout of %s that is built".formatted(variable, commit));
             return;
         }
         try (Trial other =
                 new Trial(trial.root(), declaration(), 0, trial.warmUpLimit(), _ -> () -> {})) {
-            Side with = Side.warm(trial, trial.root(), "with the log");
+            Side with = Side.warm(trial, trial.root(), "with");
             Side without = Side.warm(other, Path.of(folder).toAbsolutePath(), "without");
             trial.rounds(_ -> {
                 MeasuredLoad ours = with.steady();
