@@ -15,21 +15,23 @@ function OfflineVerifier() {
   return (
     <main>
       <Page title={text("file")} lead={text("file.lead")} narrow>
-        <p class="row">
-          {Object.entries(LANGUAGES).map(([code, name]) => (
-            <button
-              key={code}
-              type="button"
-              class="button small"
-              lang={code}
-              aria-pressed={code === language()}
-              onClick={() => show(code as Language)}
-            >
-              {name}
-            </button>
-          ))}
-        </p>
-        <ArchivePicker onPick={setSource} />
+        <div class="stack">
+          <p class="row">
+            {Object.entries(LANGUAGES).map(([code, name]) => (
+              <button
+                key={code}
+                type="button"
+                class="button small"
+                lang={code}
+                aria-pressed={code === language()}
+                onClick={() => show(code as Language)}
+              >
+                {name}
+              </button>
+            ))}
+          </p>
+          <ArchivePicker onPick={setSource} />
+        </div>
         {source && <ArchiveCheck source={source} />}
       </Page>
     </main>

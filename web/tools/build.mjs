@@ -104,7 +104,7 @@ function writeOffline() {
     stdio: "inherit",
   });
   const made = { style: "main.css", script: "offline.js" };
-  const page = readFileSync(`${root}src/offline.html`, "utf8").replace(/\{(style|script)\}/g, (_, name) =>
+  const page = readFileSync(`${root}src/offline.html`, "utf8").replace(/\/\* (style|script) \*\//g, (_, name) =>
     readFileSync(`${root}dist/offline/${made[name]}`, "utf8"),
   );
   rmSync(`${root}dist/offline`, { recursive: true });

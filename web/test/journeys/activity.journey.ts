@@ -17,8 +17,9 @@ describe("my pages", () => {
     const saved = page.waitForEvent("download");
     await dialog.getByRole("button", { name: "Save the receipt" }).click();
 
-    const receipt = JSON.parse(readFileSync(await (await saved).path(), "utf8"));
+    const { receipt, keyFingerprint } = JSON.parse(readFileSync(await (await saved).path(), "utf8"));
     expect(receipt).toMatchObject({ revision: 1, weight: "12" });
+    expect(keyFingerprint).toMatch(/^[0-9a-f-]{39}$/);
     expect(receipt.ballotHash).toMatch(/^[0-9a-f]{64}$/);
   });
 

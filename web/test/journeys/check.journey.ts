@@ -66,7 +66,7 @@ it("finds a signed receipt of a running vote in the log, and refuses a forged or
   await press(page, "Check my stored vote");
   await page.getByText("The platform has no vote of yours").waitFor();
 
-  const other = await open(`/p/${vote.id}/check`, { as: people[1].handle });
+  const other = await open(`/p/${vote.id}/check`, { as: "mei" });
   await check(signed, other);
   await other.getByText("It is not the receipt of your account.").waitFor();
 });

@@ -121,6 +121,8 @@ it("the rules form offers a quorum with proxies, and folds what few need", async
   await page.getByRole("radio", { name: "A share of all members, present or represented" }).check();
   await page.getByText("A vote counts only if at least 25% of the members take part or are represented.").waitFor();
   expect((await page.locator(".rules-form").boundingBox())?.height).toBeLessThan(2400);
+  await page.getByText(/^One vote each, time zone/).click();
+  await page.getByRole("radio", { name: "One member, one vote" }).check();
 
   const threshold = page.getByLabel("How much must the author's own vote weigh?");
   await page.getByText("Limits and signatures").click();
@@ -132,7 +134,7 @@ it("the rules form offers a quorum with proxies, and folds what few need", async
 
   await page.getByText("The new rules are saved.").waitFor();
   expect(mock().data.settings.get(HARBOUR).at(-1)).toMatchObject({
-    defaultRules: { quorum: { base: "PRESENT_OR_REPRESENTED", numerator: "25" } },
+    defaultRules: { quorum: { base: "PRESENT_OR_REPRESENTED", numerator: "25" }, oneMemberOneVote: true },
     timelock: { vetoRoles: ["GUARDIAN"] },
   });
 });

@@ -78,15 +78,6 @@ export function VotingSection({ settings, chosen, rules }: Props) {
           max={100}
         />
       </div>
-      <ChoiceGroup
-        name="settings.defaultRules.oneMemberOneVote"
-        label={text("weights")}
-        value={[String(settings.defaultRules?.["oneMemberOneVote"] === true)]}
-        options={[
-          { value: "false", label: text("weights.own") },
-          { value: "true", label: text("weights.equal") },
-        ]}
-      />
       {choice("visibility")}
       <ChoiceGroup
         name="settings.defaultRules.delegation.depth"
@@ -99,6 +90,15 @@ export function VotingSection({ settings, chosen, rules }: Props) {
         ]}
       />
       <AdvancedRules title={text("more.vote")}>
+        <ChoiceGroup
+          name="settings.defaultRules.oneMemberOneVote"
+          label={text("weights")}
+          value={[String(settings.defaultRules?.["oneMemberOneVote"] === true)]}
+          options={[
+            { value: "false", label: text("weights.own") },
+            { value: "true", label: text("weights.equal") },
+          ]}
+        />
         <Select name="settings.voting.timeZone" label={text("timeZone")}>
           <TimeZoneOptions chosen={settings.voting?.timeZone ?? null} />
         </Select>
