@@ -111,7 +111,7 @@ class TrialTest {
     void databaseAccountsHaveThePasswordsThatTheServicesUse() {
         assertThat(Manifests.secret(mysql("primary"), "VOTING_APP_PASSWORD"))
                 .isEqualTo("dao-trial/voting-app");
-        assertThat(trial.one("Secret", "dao-trial").path("data").properties()).hasSize(20);
+        assertThat(trial.one("Secret", "dao-trial").path("data").properties()).hasSize(22);
     }
 
     @Test
@@ -119,6 +119,8 @@ class TrialTest {
         JsonNode data = trial.one("Secret", "dao-trial").path("data");
 
         assertThat(decoded(data.path("internal"))).hasSizeGreaterThanOrEqualTo(24);
+        assertThat(decoded(data.path("public-log"))).hasSizeGreaterThanOrEqualTo(24);
+        assertThat(decoded(data.path("secret-ballots"))).hasSizeGreaterThanOrEqualTo(24);
         assertThat(Base64.getDecoder().decode(decoded(data.path("key-encryption")))).hasSize(32);
         assertThat(decoded(data.path("mysql-replicator"))).hasSizeLessThanOrEqualTo(32);
     }
@@ -135,6 +137,7 @@ class TrialTest {
 
             assertThat(decoded(data.path("voting-app"))).isEqualTo("old");
             assertThat(decoded(data.path("voting-read"))).hasSize(32);
+            assertThat(data.has("public-log")).as("a new key of the log").isFalse();
         } finally {
             FakeApiServer.remove("kept-trial");
         }
