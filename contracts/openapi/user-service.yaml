@@ -12704,6 +12704,10 @@ paths:
         required: true
         schema:
           type: string
+      - name: If-None-Match
+        in: header
+        schema:
+          type: string
       responses:
         "200":
           description: OK
@@ -12711,6 +12715,8 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/SpaceOverview"
+        "304":
+          description: "Unchanged: If-None-Match has its ETag"
         "400":
           description: malformed-request
           content:

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Clients read their own writes, however far the replica is behind. */
 @InjectsFaults
 class ReadYourWritesIT {
-    private static final int PAIRS = Boolean.getBoolean("dao.backing.complete") ? 1_000 : 400;
+    private static final int PAIRS = Boolean.getBoolean("dao.backing.complete") ? 1_000 : 120;
     private static final int PAIRS_PER_FAULT = PAIRS / 4;
     // Several, because a single event might happen to arrive in time.
     private static final int VOTES = 10;

@@ -28,6 +28,9 @@ public final class Suite {
     /** A system property for the main journeys, which need nothing that only operators set. */
     private static final String PLAIN = "dao.suite.plain";
 
+    /** A system property that starts two instances of every service. */
+    private static final String TWO_OF_EACH = "dao.suite.two-of-each";
+
     private static final class Running {
         private static final Suite SUITE = start();
     }
@@ -97,8 +100,14 @@ public final class Suite {
     }
 
     private static FleetSettings forManyPeople(FleetSettings shipped) {
-        return shipped.withInstances(ServiceName.VOTING_SERVICE, 2)
-                .withVariable(ServiceName.USER_SERVICE, "DAO_PASSWORDS_MEMORY_KIB", "256");
+        FleetSettings scaled = shipped;
+        for (ServiceName service : ServiceName.values()) {
+            if (service == ServiceName.VOTING_SERVICE
+                    || (Boolean.getBoolean(TWO_OF_EACH) && service.schema().isPresent())) {
+                scaled = scaled.withInstances(service, 2);
+            }
+        }
+        return scaled.withVariable(ServiceName.USER_SERVICE, "DAO_PASSWORDS_MEMORY_KIB", "256");
     }
 
     /** Adds what the tests of operators, faults, webhooks, traces, metrics and probes need. */

@@ -1,9 +1,12 @@
 package com.rechain.dao.notification.announcement;
 
+import com.rechain.dao.notification.directory.Proposals;
+import com.rechain.dao.platform.ready.DueWork;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import java.util.function.BooleanSupplier;
 
 /** Looks for due reminders and announcements, in every instance. */
 @ApplicationScoped
@@ -11,9 +14,13 @@ public class AnnouncementScheduler {
 
     private final Reminders reminders;
     private final Announcer announcer;
+    private final BooleanSupplier hasReminders;
+    private final BooleanSupplier hasAnnouncements;
     private volatile boolean stopping;
 
-    AnnouncementScheduler(Reminders reminders, Announcer announcer) {
+    AnnouncementScheduler(Reminders reminders, Announcer announcer, DueWork work) {
+        hasAnnouncements = work.watch("announcements", Announcements::anyDue);
+        hasReminders = work.watch("reminders", Proposals::anyDueReminder);
         this.reminders = reminders;
         this.announcer = announcer;
     }
@@ -27,10 +34,12 @@ public class AnnouncementScheduler {
             every = "${dao.notification.announcements.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
-        while (!stopping && reminders.announceDue() > 0) {
+        boolean remind = hasReminders.getAsBoolean();
+        while (remind && !stopping && reminders.announceDue() > 0) {
             // Repeat until nothing is due.
         }
-        while (!stopping && announcer.tellNext()) {
+        boolean announce = remind || hasAnnouncements.getAsBoolean();
+        while (announce && !stopping && announcer.tellSome()) {
             // Repeat until nothing is due.
         }
     }

@@ -36,9 +36,11 @@ public class Announcements {
     private static final String NEXT =
             """
             SELECT id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant, handles, told_until
-            FROM announcement WHERE due_at <= ? ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED\
+            FROM announcement WHERE due_at <= ? ORDER BY due_at LIMIT ?\
             """;
-    private static final String LEASE = "UPDATE announcement SET due_at = ? WHERE id = ?";
+    private static final String LEASE =
+            "UPDATE announcement SET due_at = ? WHERE id = ? AND due_at <= ? AND told_until <=> ?";
+    private static final String ANY_DUE = "SELECT 1 FROM announcement WHERE due_at <= ?";
     // Only the instance that holds the lease may store a page.
     private static final String ADVANCE =
             """
@@ -85,19 +87,29 @@ public class Announcements {
                         .update(connection));
     }
 
-    /** Leases the announcement that has waited longest; empty if none is due. */
-    @Transactional
-    Optional<Announcement> leaseNext() {
+    /** Finds a row if an announcement is due. */
+    static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now));
+    }
+
+    /** The announcements that have waited longest. Each must be leased before it is told. */
+    List<Announcement> due(int limit) {
+        Instant now = clock.instant();
+        return primary.call(connection ->
+                Sql.of(NEXT).with(now, limit).list(connection, row -> announcement(row, now)));
+    }
+
+    /** Leases an announcement; empty if another instance was quicker. */
+    Optional<Announcement> lease(Announcement due) {
         Instant now = clock.instant();
         Instant until = leaseEnd(now);
-        return primary.call(connection -> {
-            Optional<Announcement> next =
-                    Sql.of(NEXT).with(now).first(connection, row -> announcement(row, until));
-            if (next.isPresent()) {
-                Sql.of(LEASE).with(until, next.get().id()).update(connection);
-            }
-            return next;
-        });
+        return primary.call(connection ->
+                Sql.of(LEASE).with(until, due.id(), now, due.toldUntil()).update(connection))
+                        == 1
+                ? Optional.of(
+                        new Announcement(
+                                due.id(), due.news(), due.handles(), due.toldUntil(), until))
+                : Optional.empty();
     }
 
     /**

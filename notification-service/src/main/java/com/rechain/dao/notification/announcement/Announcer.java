@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class Announcer {
+    private static final int AT_ONCE = 8;
+
     private final Announcements announcements;
     private final Proposals proposals;
     private final SpaceHistory spaces;
@@ -59,17 +61,19 @@ public class Announcer {
     }
 
     /**
-     * Tells the announcement that has waited longest. Returns false if none is due. If another
+     * Tells the announcements that have waited longest. Returns whether more may be due. If another
      * service does not respond, the announcement is continued when its lease has ended.
      */
-    public boolean tellNext() {
-        Optional<Announcement> next = announcements.leaseNext();
-        boolean found = next.isPresent();
-        while (next.isPresent()) {
-            next = tellPage(next.get());
-            next.ifPresent(_ -> pace.awaitReplica());
+    public boolean tellSome() {
+        List<Announcement> due = announcements.due(AT_ONCE);
+        for (Announcement announcement : due) {
+            Optional<Announcement> next = announcements.lease(announcement);
+            while (next.isPresent()) {
+                next = tellPage(next.get());
+                next.ifPresent(_ -> pace.awaitReplica());
+            }
         }
-        return found;
+        return due.size() == AT_ONCE;
     }
 
     private Optional<Announcement> tellPage(Announcement announcement) {

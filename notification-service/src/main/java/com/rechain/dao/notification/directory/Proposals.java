@@ -1,5 +1,7 @@
 package com.rechain.dao.notification.directory;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.Sql;
@@ -55,6 +57,11 @@ public class Proposals {
             "UPDATE proposal SET reminded_at = ? WHERE id = ? AND (reminded_at IS NULL OR reminded_at <= ?)";
     private static final String REMINDED_AT =
             "SELECT reminded_at FROM proposal WHERE id = ? AND reminded_at IS NOT NULL";
+
+    private static final String ANY_DUE = "SELECT 1 FROM proposal WHERE remind_at <= ?";
+
+    /** Proposals that are known to be stored. None is ever deleted. */
+    private final Cache<UUID, Boolean> stored = Caffeine.newBuilder().maximumSize(10_000).build();
 
     private final Primary primary;
 
@@ -139,6 +146,24 @@ public class Proposals {
     public Optional<Instant> remindedAt(UUID id) {
         return primary.call(connection ->
                 Sql.of(REMINDED_AT).with(id).first(connection, row -> Columns.instant(row, 1)));
+    }
+
+    /** Finds a row if a reminder is due. */
+    public static List<Sql> anyDueReminder(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now));
+    }
+
+    /** Whether this service knows the proposal. Must not be called in a transaction. */
+    public boolean isStored(UUID id) {
+        if (stored.getIfPresent(id) == null && find(id).isPresent()) {
+            noteStored(id);
+        }
+        return stored.getIfPresent(id) != null;
+    }
+
+    /** Notes that the proposal is committed. */
+    public void noteStored(UUID id) {
+        stored.put(id, true);
     }
 
     /** The proposal, if this service knows it. */

@@ -1,5 +1,6 @@
 package com.rechain.dao.notification.feed;
 
+import com.rechain.dao.notification.directory.VotePhase;
 import com.rechain.dao.notification.preference.NotificationKind;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
@@ -18,11 +19,22 @@ import org.jspecify.annotations.Nullable;
 final class NotificationRows {
     private static final String COLUMNS =
             """
-            SELECT id, account_id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant, reason,
-                link_id, value_before, value_after, created_at, shown_at, read_at, mail_id,
-                (SELECT known.name FROM known_space_name known WHERE known.account_id = notification.account_id
-                    AND known.space_id = notification.space_id) AS known_space_name
+            SELECT id, account_id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant, reason, link_id,
+                value_before, value_after, created_at, shown_at, read_at, mail_id,
+                (SELECT known.name FROM known_space_name known
+                    WHERE known.account_id = notification.account_id AND known.space_id = notification.space_id) AS known_space_name
             FROM notification\
+            """;
+
+    private static final String WITH_CONTEXT =
+            """
+            SELECT page.*, space.name AS space_name, proposal.title, proposal.ends_at, proposal.phase, (%s) AS unread
+            FROM (\
+            """;
+    private static final String OF_PAGE =
+            """
+             LEFT JOIN space ON space.id = page.space_id LEFT JOIN proposal ON proposal.id = page.proposal_id
+            ORDER BY page.shown_at DESC, page.id DESC\
             """;
     // IGNORE hides a duplicate key: this person has been told already.
     private static final String ADD =
@@ -59,6 +71,8 @@ final class NotificationRows {
 
     /** Stands in {@code shown_at} and {@code mail_at} for the next daily summary. */
     static final Instant NEXT_SUMMARY = Instant.parse("9999-12-31T00:00:00Z");
+
+    private static final int MAX_UNREAD = 100;
 
     private NotificationRows() {}
 
@@ -100,14 +114,32 @@ final class NotificationRows {
                 .update(connection);
     }
 
-    /** Those that the app shows, the newest first, and before a position in the list. */
-    static List<Notification> page(
+    /**
+     * A notification with what its view needs.
+     *
+     * @param spaceName null if the space is not stored here
+     * @param unread how many of all the person's notifications are unread
+     */
+    record Shown(
+            Notification notification,
+            @Nullable String spaceName,
+            @Nullable String title,
+            @Nullable Instant endsAt,
+            boolean voteOver,
+            int unread) {}
+
+    /**
+     * The notifications that the app shows at {@code now}, the newest first, and before a position
+     * in the list.
+     */
+    static List<Shown> page(
             Connection connection,
             UUID accountId,
             boolean unreadOnly,
             Instant shownAt,
             @Nullable UUID before,
-            int limit)
+            int limit,
+            Instant now)
             throws SQLException {
         Sql select = Sql.of(COLUMNS).where("account_id = ?", accountId);
         select.where("shown_at <= ?", shownAt);
@@ -117,15 +149,27 @@ final class NotificationRows {
         if (unreadOnly) {
             select.where("read_at IS NULL");
         }
-        return select.add(" ORDER BY shown_at DESC, id DESC LIMIT ?", limit)
-                .list(connection, NotificationRows::notification);
+        return Sql.of(WITH_CONTEXT.formatted(UNREAD))
+                .with(accountId, now, MAX_UNREAD)
+                .add(select.add(" ORDER BY shown_at DESC, id DESC LIMIT ?", limit))
+                .add(") AS page")
+                .add(OF_PAGE)
+                .list(
+                        connection,
+                        row ->
+                                new Shown(
+                                        notification(row),
+                                        row.getString("space_name"),
+                                        row.getString("title"),
+                                        Columns.instantOrNull(row, "ends_at"),
+                                        VotePhase.OVER.name().equals(row.getString("phase")),
+                                        row.getInt("unread")));
     }
 
-    /** How many are shown and unread, counted up to {@code most}. */
-    static int unread(Connection connection, UUID accountId, Instant now, int most)
-            throws SQLException {
+    /** How many are shown and unread, counted up to a hundred. */
+    static int unread(Connection connection, UUID accountId, Instant now) throws SQLException {
         return Sql.of(UNREAD)
-                .with(accountId, now, most)
+                .with(accountId, now, MAX_UNREAD)
                 .first(connection, row -> row.getInt(1))
                 .orElse(0);
     }

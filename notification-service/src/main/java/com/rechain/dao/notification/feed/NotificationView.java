@@ -1,8 +1,6 @@
 package com.rechain.dao.notification.feed;
 
-import com.rechain.dao.notification.directory.KnownProposal;
 import com.rechain.dao.notification.directory.SpaceName;
-import com.rechain.dao.notification.directory.VotePhase;
 import com.rechain.dao.notification.preference.NotificationKind;
 import java.time.Instant;
 import java.util.Objects;
@@ -38,26 +36,28 @@ public record NotificationView(
                                 "Whether the vote has a result, or was canceled. That can be before endsAt.")
                 boolean voteOver) {
 
-    static NotificationView of(
-            Notification notification,
-            @Nullable SpaceName space,
-            @Nullable KnownProposal proposal) {
+    /**
+     * @param asked the space, if the row lacks its name
+     */
+    static NotificationView of(NotificationRows.Shown row, @Nullable SpaceName asked) {
+        Notification notification = row.notification();
         NotificationEvent news = notification.news();
+        String present = asked == null ? row.spaceName() : asked.name();
         return new NotificationView(
                 notification.id(),
                 news.kind(),
                 news.variant(),
                 news.spaceId(),
-                notification.spaceName(space),
+                notification.knownSpaceName() == null ? present : notification.knownSpaceName(),
                 news.proposalId(),
-                proposal == null ? null : proposal.title(),
-                proposal == null ? null : proposal.endsAt(),
+                row.title(),
+                row.endsAt(),
                 news.commentId(),
                 news.actorId(),
                 news.reason(),
                 news.change(),
                 Objects.requireNonNull(notification.shownAt(), "It is not shown"),
                 notification.readAt(),
-                proposal != null && proposal.phase() == VotePhase.OVER);
+                row.voteOver());
     }
 }

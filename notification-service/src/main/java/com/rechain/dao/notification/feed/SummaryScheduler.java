@@ -1,10 +1,13 @@
 package com.rechain.dao.notification.feed;
 
+import com.rechain.dao.notification.summary.DailySummaries;
 import com.rechain.dao.notification.summary.SummaryPlanner;
+import com.rechain.dao.platform.ready.DueWork;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import java.util.function.BooleanSupplier;
 
 /** Plans daily summaries and releases those that are due, in every instance. */
 @ApplicationScoped
@@ -12,9 +15,11 @@ public class SummaryScheduler {
 
     private final SummaryPlanner planner;
     private final Notifications notifications;
+    private final BooleanSupplier isDue;
     private volatile boolean stopping;
 
-    SummaryScheduler(SummaryPlanner planner, Notifications notifications) {
+    SummaryScheduler(SummaryPlanner planner, Notifications notifications, DueWork work) {
+        isDue = work.watch("summaries", DailySummaries::anyDue);
         this.planner = planner;
         this.notifications = notifications;
     }
@@ -28,6 +33,9 @@ public class SummaryScheduler {
             every = "${dao.notification.announcements.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
+        if (!isDue.getAsBoolean()) {
+            return;
+        }
         while (!stopping && notifications.tellSummaries() > 0) {
             // Repeat until nothing is due.
         }

@@ -38,7 +38,7 @@ public class ProposalHistory {
      * a transaction. Throws if proposal-service does not respond.
      */
     public void learn(UUID proposalId) {
-        if (proposals.find(proposalId).isEmpty()) {
+        if (!proposals.isStored(proposalId)) {
             proposals.add(earlier(votes.votes(List.of(proposalId.toString())).votes()));
         }
     }

@@ -1,5 +1,7 @@
 package com.rechain.dao.notification.history;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.notification.directory.Delegations;
 import com.rechain.dao.notification.directory.Delegations.Delegation;
 import com.rechain.dao.notification.directory.Installation;
@@ -29,6 +31,9 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 public class SpaceHistory {
     private static final int PAGE = 5_000;
 
+    /** Spaces that are known to be complete. A space stays so. */
+    private final Cache<UUID, Boolean> complete = Caffeine.newBuilder().maximumSize(10_000).build();
+
     private final ElectorateApi users;
     private final SpacesApi spacesApi;
     private final Spaces spaces;
@@ -56,7 +61,8 @@ public class SpaceHistory {
      * transaction. Throws if user-service does not respond.
      */
     public void learn(UUID spaceId) {
-        if (spaces.isComplete(spaceId)) {
+        if (complete.getIfPresent(spaceId) != null || spaces.isComplete(spaceId)) {
+            complete.put(spaceId, true);
             return;
         }
         Optional<SpaceName> found = find(spaceId);

@@ -77,6 +77,22 @@ public class CommentEventHandler implements EventHandler {
         return Set.of(ADDED, MENTIONS_ADDED, REPORTED, MODERATED);
     }
 
+    /** Most comments concern no one in particular, and have no effect here. */
+    @Override
+    public boolean handleAlone(Event event) {
+        if (!event.type().equals(ADDED)) {
+            return false;
+        }
+        CommentFacts comment = payloads.read(event, CommentFacts.class);
+        UUID spaceId = comment.spaceId();
+        List<String> mentions = comment.mentions();
+        return comment.commentId() != null
+                && comment.parentAuthorId() == null
+                && (mentions == null || mentions.isEmpty())
+                && spaceId != null
+                && !webhooks.isWanted(event, spaceId);
+    }
+
     @Override
     public void handle(Event event) {
         switch (event.type()) {

@@ -104,18 +104,36 @@ public class ProposalEventHandler implements EventHandler {
     }
 
     @Override
+    public boolean handleAlone(Event event) {
+        if (!event.type().equals(PUBLISHED)) {
+            return false;
+        }
+        ProposalFacts facts = payloads.read(event, ProposalFacts.class);
+        if (webhooks.isWanted(event, required(facts.spaceId(), "spaceId"))) {
+            return false;
+        }
+        add(facts);
+        proposals.noteStored(required(facts.proposalId(), "proposalId"));
+        return true;
+    }
+
+    private void add(ProposalFacts facts) {
+        proposals.add(
+                required(facts.proposalId(), "proposalId"),
+                required(facts.spaceId(), "spaceId"),
+                required(facts.authorId(), "authorId"),
+                required(facts.number(), "number"),
+                required(facts.title(), "title"),
+                required(facts.endsAt(), "endsAt"));
+    }
+
+    @Override
     public void handle(Event event) {
         ProposalFacts facts = payloads.read(event, ProposalFacts.class);
         UUID id = required(facts.proposalId(), "proposalId");
         UUID spaceId = required(facts.spaceId(), "spaceId");
         if (event.type().equals(PUBLISHED)) {
-            proposals.add(
-                    id,
-                    spaceId,
-                    required(facts.authorId(), "authorId"),
-                    required(facts.number(), "number"),
-                    required(facts.title(), "title"),
-                    required(facts.endsAt(), "endsAt"));
+            add(facts);
         } else {
             proposals.find(id).ifPresent(proposal -> follow(event, facts, proposal));
         }

@@ -35,6 +35,8 @@ public class DailySummaries {
             SELECT account_id FROM summary WHERE planned = TRUE AND due_at <= ?
             ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED\
             """;
+    private static final String ANY_DUE =
+            "SELECT 1 FROM summary WHERE planned = FALSE OR (planned = TRUE AND due_at <= ?)";
     private static final String REMOVE = "DELETE FROM summary WHERE account_id IN ";
 
     private final Primary primary;
@@ -93,6 +95,11 @@ public class DailySummaries {
             }
             return due;
         });
+    }
+
+    /** Finds a row if a summary is due or must be planned. */
+    public static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now));
     }
 
     /** Those whose summaries are not planned yet. */

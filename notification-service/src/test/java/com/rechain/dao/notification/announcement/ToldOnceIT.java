@@ -108,8 +108,9 @@ class ToldOnceIT {
 
     /** Claims the next announcement and never continues it. Its lease must end first. */
     private void claimAndDie(boolean tellsAPage) {
-        announcements
-                .leaseNext()
+        announcements.due(1).stream()
+                .findFirst()
+                .flatMap(announcements::lease)
                 .filter(claimed -> tellsAPage && claimed.proposalId().equals(id))
                 .ifPresent(claimed -> announcements.tell(claimed, pageAfter(claimed)));
     }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,15 +44,25 @@ final class RecordedStatements {
     private RecordedStatements() {}
 
     static void seen(String whole, BindValue... all) {
-        String sql = StatementText.first(whole);
+        List<String> statements = StatementText.all(whole);
+        int from = 0;
+        for (String sql : statements) {
+            int to =
+                    statements.size() == 1
+                            ? all.length
+                            : Math.min(
+                                    all.length,
+                                    from + (int) sql.chars().filter(c -> c == '?').count());
+            seenOne(sql, Arrays.copyOfRange(all, from, to));
+            from = to;
+        }
+    }
+
+    private static void seenOne(String sql, BindValue... parameters) {
         if (sql.length() > LONGEST || SETTLED.contains(sql)) {
             return;
         }
-        // If the driver has joined a batch into one text, the first statement is recorded for all.
-        BindValue[] parameters =
-                sql.length() == whole.length()
-                        ? all
-                        : Arrays.copyOf(all, (int) sql.chars().filter(c -> c == '?').count());
+
         String shape = StatementShape.of(sql);
         if (!ROWS.matcher(sql).matches() || SEEN.contains(shape)) {
             settle(sql);

@@ -36,9 +36,10 @@ public final class StatementLog implements StatementListener {
 
     @Override
     public <T extends Resultset> @Nullable T preProcess(Supplier<String> sql, Query query) {
-        String text = StatementText.first(sql.get());
-        if (System.getProperty(PAUSED) == null && KNOWN.add(StatementText.shape(text))) {
-            keep(text);
+        for (String text : StatementText.all(sql.get())) {
+            if (System.getProperty(PAUSED) == null && KNOWN.add(StatementText.shape(text))) {
+                keep(text);
+            }
         }
         return null;
     }

@@ -1,6 +1,8 @@
 package com.rechain.dao.test.statement;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -9,10 +11,7 @@ final class StatementText {
     private StatementText() {}
 
     /** The first statement in {@code sql}: the driver sends a batch of updates as one text. */
-    static String first(@Nullable String sql) {
-        if (sql == null) {
-            return "";
-        }
+    private static String first(String sql) {
         for (int i = 0; i < sql.length(); i++) {
             if (sql.charAt(i) == ';') {
                 return sql.substring(0, i);
@@ -20,6 +19,17 @@ final class StatementText {
             i = isQuote(sql, i) ? endOfText(sql, i) : i;
         }
         return sql;
+    }
+
+    /** All statements in {@code sql}. */
+    static List<String> all(@Nullable String sql) {
+        List<String> statements = new ArrayList<>();
+        for (String rest = sql == null ? "" : sql; !rest.isBlank(); ) {
+            String first = first(rest);
+            statements.add(first);
+            rest = rest.substring(Math.min(rest.length(), first.length() + 1));
+        }
+        return statements;
     }
 
     /**

@@ -32,9 +32,9 @@ class StatementTextTest {
     }
 
     @Test
-    void theFirstStatementOfABatchCounts() {
-        assertThat(StatementText.first("UPDATE t SET a = ';';UPDATE t SET a = 2"))
-                .isEqualTo("UPDATE t SET a = ';'");
-        assertThat(StatementText.first(null)).isEmpty();
+    void statementsThatAreSentTogetherAreToldApart() {
+        assertThat(StatementText.all("UPDATE t SET a = ';';UPDATE t SET a = 2"))
+                .containsExactly("UPDATE t SET a = ';'", "UPDATE t SET a = 2");
+        assertThat(StatementText.all(null)).isEmpty();
     }
 }

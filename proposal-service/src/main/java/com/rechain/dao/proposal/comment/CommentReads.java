@@ -81,6 +81,7 @@ public class CommentReads {
                                         "comments", "the first comments of a proposal")
                                 .keyedBy("its id, and the size of the page", Key::parse)
                                 .living(config.cache().ttl())
+                                .keptUnderLease()
                                 .upTo(config.cache().maximumBytes())
                                 .taggedBy(key -> List.of(tag(key.proposalId())))
                                 .purgingAtTheEdge(TAG)

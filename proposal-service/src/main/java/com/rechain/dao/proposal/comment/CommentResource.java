@@ -5,6 +5,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.idempotency.IdempotentRequest;
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.response.ConditionalResponses;
@@ -33,6 +34,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -49,7 +51,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("/api/v1/proposals/{id}/comments")
 @Tag(name = "comments")
-@RunOnVirtualThread
 @APIResponse(responseCode = "404", description = "not-found")
 @APIResponse(responseCode = "503", description = "membership-unknown")
 public class CommentResource {
@@ -61,6 +62,7 @@ public class CommentResource {
     private final SpacePermissions permissions;
     private final IdempotencyKeys idempotency;
     private final CurrentCaller caller;
+    private final MemoryFirst memory;
 
     CommentResource(
             CommentService comments,
@@ -70,7 +72,9 @@ public class CommentResource {
             ProposalAccess access,
             SpacePermissions permissions,
             IdempotencyKeys idempotency,
-            CurrentCaller caller) {
+            CurrentCaller caller,
+            MemoryFirst memory) {
+        this.memory = memory;
         this.comments = comments;
         this.reads = reads;
         this.proposals = proposals;
@@ -93,7 +97,7 @@ public class CommentResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = CommentPage.class)))
     @APIResponse(responseCode = "304", description = "The page with that ETag is still current")
-    public Response list(
+    public CompletionStage<Response> list(
             @PathParam("id") UUID id,
             @QueryParam("limit")
                     @Parameter(
@@ -107,25 +111,39 @@ public class CommentResource {
             @QueryParam("cursor") @Nullable String cursor,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
         int size = PageParameters.limit(limit);
+        return memory.answer(() -> page(id, size, cursor, ifNoneMatch));
+    }
+
+    private Response page(
+            UUID id, int size, @Nullable String cursor, @Nullable String ifNoneMatch) {
+        UUID viewer = caller.userId().orElse(null);
         boolean isCached = cursor == null && CommentReads.isCached(size);
-        Optional<UUID> openSpace = isCached ? proposals.openSpace(id) : Optional.empty();
-        if (openSpace.isPresent()) {
-            return responses
-                    .shared(reads.firstPage(id, size), ifNoneMatch, tags(id, openSpace.get()))
-                    .build();
+        Optional<UUID> space = isCached ? proposals.spaceIfPublished(id) : Optional.empty();
+        if (space.isEmpty()) {
+            return AccessResponses.whenVisible(
+                    proposals.findVisible(id, viewer),
+                    id,
+                    _ ->
+                            Response.ok(reads.page(id, size, cursor))
+                                    .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                                    .build());
         }
         return AccessResponses.whenVisible(
-                proposals.findVisible(id, caller.userId().orElse(null)),
+                access.ofSpace(space.get(), viewer),
                 id,
-                _ ->
-                        isCached
-                                ? responses.personal(reads.firstPage(id, size), ifNoneMatch).build()
-                                : Response.ok(reads.page(id, size, cursor))
-                                        .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
-                                        .build());
+                isOpen ->
+                        (isOpen
+                                        ? responses.shared(
+                                                reads.firstPage(id, size),
+                                                ifNoneMatch,
+                                                tags(id, space.get()))
+                                        : responses.personal(
+                                                reads.firstPage(id, size), ifNoneMatch))
+                                .build());
     }
 
     @POST
+    @RunOnVirtualThread
     @Authenticated
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(operationId = "addComment", summary = "Comments on a published proposal")
@@ -150,34 +168,40 @@ public class CommentResource {
             @Nullable CommentRequest request) {
         UUID userId = caller.require().userId();
         CommentRequest given = request == null ? new CommentRequest(null, null) : request;
+        // A published proposal stays published, so only a miss is looked up on the primary.
+        Optional<UUID> space = proposals.spaceIfPublished(id);
+        if (space.isPresent()) {
+            return AccessResponses.whenVisible(
+                    access.ofSpace(space.get(), userId),
+                    id,
+                    _ -> addTo(space.get(), id, userId, key, given));
+        }
         return AccessResponses.whenVisible(
                 access.onPrimary(id, userId),
                 id,
-                row -> {
-                    if (row.isDraft()) {
-                        return ProblemResponses.of(
-                                PlatformProblem.STATE_CONFLICT
-                                        .with(
-                                                "Drafts cannot have comments. Publish the proposal first.")
-                                        .and("state", ProposalState.DRAFT));
-                    }
-                    return switch (permissions.admitToOpen(
-                            row.spaceId(), userId, SpaceRole.MEMBER)) {
-                        case PermissionOutcome.Refused(Problem problem) ->
-                                ProblemResponses.of(problem);
-                        case PermissionOutcome.Admitted _ ->
-                                idempotency.once(
-                                        IdempotentRequest.of(
-                                                id, userId, key, "POST comments", given),
-                                        () ->
-                                                CommentResponses.of(
-                                                        comments.add(
-                                                                row.spaceId(), id, userId, given)));
-                    };
-                });
+                row ->
+                        row.isDraft()
+                                ? ProblemResponses.of(
+                                        PlatformProblem.STATE_CONFLICT
+                                                .with(
+                                                        "Drafts cannot have comments. Publish the proposal first.")
+                                                .and("state", ProposalState.DRAFT))
+                                : addTo(row.spaceId(), id, userId, key, given));
+    }
+
+    private Response addTo(
+            UUID spaceId, UUID id, UUID userId, @Nullable String key, CommentRequest given) {
+        return switch (permissions.admitToOpen(spaceId, userId, SpaceRole.MEMBER)) {
+            case PermissionOutcome.Refused(Problem problem) -> ProblemResponses.of(problem);
+            case PermissionOutcome.Admitted _ ->
+                    idempotency.once(
+                            IdempotentRequest.of(id, userId, key, "POST comments", given),
+                            () -> CommentResponses.of(comments.add(spaceId, id, userId, given)));
+        };
     }
 
     @DELETE
+    @RunOnVirtualThread
     @Authenticated
     @Path("/{commentId}")
     @Operation(

@@ -8,6 +8,7 @@ import com.rechain.dao.proposal.proposal.content.WeightAmounts;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.proposal.proposal.sorting.SortKeys;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
+import com.rechain.dao.proposal.proposal.words.WordIndex;
 import com.rechain.dao.tally.rules.Rules;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
@@ -82,6 +83,11 @@ public abstract class PreparedProposal {
     @Column(name = "weight_unit")
     private @Nullable String weightUnit;
 
+    /** The words of the first wording. {@link WordIndex} stores those of later ones. */
+    @Column(updatable = false)
+    @SuppressWarnings("unused") // for Hibernate
+    private @Nullable String words;
+
     private int signatures;
     private int revision = 1;
     @Version private long version;
@@ -97,6 +103,7 @@ public abstract class PreparedProposal {
         this.createdAt = now;
         this.updatedAt = now;
         this.listedAt = now;
+        this.words = WordIndex.of(wording.title(), wording.body());
         this.wording = wording;
     }
 

@@ -1,6 +1,9 @@
 package com.rechain.dao.proposal.proposal;
 
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.sql.Columns;
+import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
 import com.rechain.dao.proposal.proposal.words.WordIndex;
@@ -8,6 +11,9 @@ import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Query;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +37,16 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
             WHERE p.status = :status AND p.due_at <= :now
             ORDER BY p.due_at LIMIT :batch FOR UPDATE SKIP LOCKED\
             """;
+    private static final String ANY_DUE_START =
+            """
+            SELECT 1 FROM proposal p
+            WHERE p.status = 'PUBLISHED' AND p.started_at IS NULL AND p.outcome IS NULL AND p.starts_at <= ?
+              AND p.electorate_ready_at <= ? AND p.electorate_ready_at < p.ends_at\
+            """;
+
+    private static final String ANY_DUE_EXECUTION =
+            "SELECT 1 FROM proposal p WHERE p.status IN ('TIMELOCKED', 'FALTERED') AND p.due_at <= ?";
+
     private static final String DRAFTS =
             "SELECT p.id FROM proposal p WHERE p.author_id = :author AND p.status = 'DRAFT'";
     private static final String LOCK_AUTHOR =
@@ -64,17 +80,18 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
             "SELECT COUNT(*) FROM proposal_signature WHERE proposal_id = :proposal";
     private static final String INCREMENT_NUMBER =
             """
-            INSERT INTO proposal_number (space_id, last_number) VALUES (:space, 1)
-            ON DUPLICATE KEY UPDATE last_number = last_number + 1\
+            INSERT INTO proposal_number (space_id, last_number) VALUES (?, LAST_INSERT_ID(1))
+            ON DUPLICATE KEY UPDATE last_number = LAST_INSERT_ID(last_number + 1)\
             """;
-    private static final String LAST_NUMBER =
-            "SELECT last_number FROM proposal_number WHERE space_id = :space";
-    private static final String LOCK_SPACE = LAST_NUMBER + " FOR UPDATE";
+    private static final String LOCK_SPACE =
+            "SELECT last_number FROM proposal_number WHERE space_id = :space FOR UPDATE";
 
     private final EntityManager entities;
     private final WordIndex words;
+    private final Primary primary;
 
-    ProposalRepository(EntityManager entities, WordIndex words) {
+    ProposalRepository(EntityManager entities, WordIndex words, Primary primary) {
+        this.primary = primary;
         this.entities = entities;
         this.words = words;
     }
@@ -101,6 +118,16 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
                         .setParameter("id", Ids.toBytes(id))
                         .getResultList();
         return rows.stream().map(Proposal.class::cast).findFirst();
+    }
+
+    /** Finds a row if {@link #lockDueStarts} would. */
+    public static List<Sql> anyDueStart(Instant now) {
+        return List.of(Sql.of(ANY_DUE_START).with(now, now));
+    }
+
+    /** Finds a row if {@link #lockDueExecutions} would. */
+    public static List<Sql> anyDueExecution(Instant now) {
+        return List.of(Sql.of(ANY_DUE_EXECUTION).with(now));
     }
 
     /** The ids of all drafts of {@code authorId}. */
@@ -143,13 +170,18 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
      * The next number of the space. The space's counter stays locked until the transaction ends.
      */
     public long nextNumber(UUID spaceId) {
-        byte[] space = Ids.toBytes(spaceId);
-        entities.createNativeQuery(INCREMENT_NUMBER).setParameter("space", space).executeUpdate();
-        Object counted =
-                entities.createNativeQuery(LAST_NUMBER)
-                        .setParameter("space", space)
-                        .getSingleResult();
-        return ((Number) counted).longValue();
+        return primary.call(connection -> {
+            try (PreparedStatement increment =
+                    connection.prepareStatement(
+                            INCREMENT_NUMBER, Statement.RETURN_GENERATED_KEYS)) {
+                Columns.set(increment, 1, spaceId);
+                increment.executeUpdate();
+                try (ResultSet number = increment.getGeneratedKeys()) {
+                    number.next();
+                    return number.getLong(1);
+                }
+            }
+        });
     }
 
     /**
@@ -225,11 +257,14 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
 
     /** Stores the labels and the search words of {@code proposal}, which lists filter by. */
     public void index(Proposal proposal) {
-        words.store(proposal.id(), proposal.wording().title(), proposal.wording().body());
+
         byte[] id = Ids.toBytes(proposal.id());
-        entities.createNativeQuery("DELETE FROM proposal_label WHERE proposal_id = :id")
-                .setParameter("id", id)
-                .executeUpdate();
+        if (proposal.revisions().revision() > 1) {
+            words.store(proposal.id(), proposal.wording().title(), proposal.wording().body());
+            entities.createNativeQuery("DELETE FROM proposal_label WHERE proposal_id = :id")
+                    .setParameter("id", id)
+                    .executeUpdate();
+        }
         for (String label : proposal.wording().labels()) {
             entities.createNativeQuery(
                             "INSERT INTO proposal_label (proposal_id, label) VALUES (:id, :label)")

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -31,6 +32,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.headers.Header;
@@ -47,7 +49,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("/api/v1/proposals")
 @Tag(name = "proposals")
-@RunOnVirtualThread
 @APIResponse(responseCode = "503", description = "membership-unknown")
 public class ProposalReadResource {
     private static final String RULES_HASH = "Rules-Hash";
@@ -58,6 +59,7 @@ public class ProposalReadResource {
     private final VersionReads versions;
     private final ConditionalResponses responses;
     private final CurrentCaller caller;
+    private final MemoryFirst memory;
 
     ProposalReadResource(
             ProposalReads proposals,
@@ -65,7 +67,9 @@ public class ProposalReadResource {
             PublicTextReads texts,
             VersionReads versions,
             ConditionalResponses responses,
-            CurrentCaller caller) {
+            CurrentCaller caller,
+            MemoryFirst memory) {
+        this.memory = memory;
         this.proposals = proposals;
         this.search = search;
         this.texts = texts;
@@ -106,9 +110,13 @@ public class ProposalReadResource {
     @APIResponse(
             responseCode = "404",
             description = "not-found: no such space, or you may not see it")
-    public Response list(
+    public CompletionStage<Response> list(
             @BeanParam ListParameters parameters,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
+        return memory.answer(() -> page(parameters, ifNoneMatch));
+    }
+
+    private Response page(ListParameters parameters, @Nullable String ifNoneMatch) {
         UUID viewer = caller.userId().orElse(null);
         ProposalFilter filter = parameters.filter(viewer);
         return response(
@@ -133,9 +141,13 @@ public class ProposalReadResource {
     @APIResponse(
             responseCode = "404",
             description = "not-found: there is no such proposal, or you may not see it")
-    public Response get(
+    public CompletionStage<Response> get(
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
+        return memory.answer(() -> proposal(id, ifNoneMatch));
+    }
+
+    private Response proposal(UUID id, @Nullable String ifNoneMatch) {
         ReadOutcome outcome = proposals.find(id, caller.userId().orElse(null));
         List<String> tags =
                 outcome instanceof ReadOutcome.Shared(PreparedResponse response)
@@ -150,6 +162,7 @@ public class ProposalReadResource {
 
     @GET
     @Path("/{id}/rules")
+    @RunOnVirtualThread
     @Operation(
             operationId = "getRules",
             summary = "Shows the rules as the exact bytes that are hashed",
@@ -198,6 +211,7 @@ public class ProposalReadResource {
 
     @GET
     @Path("/{id}/versions")
+    @RunOnVirtualThread
     @Operation(
             operationId = "listVersions",
             summary = "Lists the wordings of a proposal, newest first",

@@ -52,6 +52,7 @@ public class ProposalReads {
                         ResponseCacheFactory.<UUID>named("proposals", "a published proposal")
                                 .keyedBy("its id", UUID::fromString)
                                 .living(config.cache().ttl())
+                                .keptUnderLease()
                                 .absentFor(ABSENT_FOR)
                                 .upTo(config.cache().maximumBytes())
                                 .taggedBy(ProposalCacheTags::ofProposal)
@@ -76,6 +77,11 @@ public class ProposalReads {
             };
         }
         return viewer == null ? new ReadOutcome.Hidden() : unpublished(id, viewer);
+    }
+
+    /** The space of the proposal {@code id} if it is published, whoever may see it. */
+    public Optional<UUID> spaceIfPublished(UUID id) {
+        return proposals.find(id).map(PreparedResponse::scope);
     }
 
     /** The space of the proposal {@code id} if everyone may see it. */

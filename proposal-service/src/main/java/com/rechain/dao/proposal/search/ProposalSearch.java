@@ -59,6 +59,7 @@ public class ProposalSearch {
                                         "proposal-lists", "a first page of a list")
                                 .keyedBy("space, state and order", ListKey::parse)
                                 .living(config.cache().ttl())
+                                .keptUnderLease()
                                 .upTo(config.cache().maximumBytes())
                                 .taggedBy(key -> List.of(ProposalCacheTags.lists(key)))
                                 .purgingAtTheEdge(ProposalCacheTags.LISTS, ProposalCacheTags.SPACE)

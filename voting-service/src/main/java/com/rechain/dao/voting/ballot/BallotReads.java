@@ -97,7 +97,7 @@ public class BallotReads {
     }
 
     /** A ballot and the instant by which it is sorted. */
-    private record Listed(UUID proposalId, PublicBallot ballot, String receipt, Instant place) {}
+    record Listed(UUID proposalId, PublicBallot ballot, String receipt, Instant place) {}
 
     private List<Listed> page(String sql, UUID of, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
@@ -123,15 +123,15 @@ public class BallotReads {
         List<Listed> ballots = new ArrayList<>();
         try (ResultSet row = select.executeQuery()) {
             while (row.next()) {
-                ballots.add(
-                        new Listed(
-                                Columns.id(row, 1),
-                                ballot(row),
-                                row.getString(9),
-                                Columns.instant(row, 11)));
+                ballots.add(listed(row));
             }
         }
         return ballots;
+    }
+
+    static Listed listed(ResultSet row) throws SQLException {
+        return new Listed(
+                Columns.id(row, 1), ballot(row), row.getString(9), Columns.instant(row, 11));
     }
 
     private static PublicBallot ballot(ResultSet row) throws SQLException {
@@ -146,7 +146,7 @@ public class BallotReads {
                 Columns.instant(row, 7));
     }
 
-    private MyBallot withReceipt(Listed row) {
+    MyBallot withReceipt(Listed row) {
         PublicBallot ballot = row.ballot();
         return new MyBallot(
                 row.proposalId(),

@@ -165,7 +165,7 @@ public class BallotResource {
     }
 
     private CompletionStage<Optional<Box>> box(UUID proposalId, UUID voterId) {
-        Optional<Box> known = boxes.known(proposalId);
+        Optional<Box> known = boxes.known(proposalId, voterId);
         return known.isPresent()
                 ? CompletableFuture.completedStage(known)
                 : CompletableFuture.supplyAsync(

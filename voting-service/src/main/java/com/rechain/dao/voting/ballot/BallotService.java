@@ -1,7 +1,9 @@
 package com.rechain.dao.voting.ballot;
 
+import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.idempotency.IdempotentRequest;
+import com.rechain.dao.platform.replica.freshness.OwnWrites;
 import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.ballot.BallotCheck;
@@ -54,6 +56,8 @@ public class BallotService {
     private final InviteeService invitees;
     private final Primary primary;
     private final Clock clock;
+    private final OwnWrites writes;
+    private final Outbox outbox;
 
     BallotService(
             InviteeBallotWriter writer,
@@ -64,7 +68,11 @@ public class BallotService {
             ElectorateReads electorate,
             InviteeService invitees,
             Primary primary,
-            Clock clock) {
+            Clock clock,
+            OwnWrites writes,
+            Outbox outbox) {
+        this.outbox = outbox;
+        this.writes = writes;
         this.writer = writer;
         this.secrets = secrets;
         this.announcer = announcer;
@@ -123,7 +131,14 @@ public class BallotService {
     }
 
     private CompletionStage<SubmitOutcome> write(SubmittedBallot cast) {
-        return writer.cast(cast).thenApply(response -> decided(cast.box(), response));
+        return writer.cast(cast)
+                .thenCompose(response -> {
+                    SubmitOutcome outcome = decided(cast.box(), response);
+                    return response.freshness() == 0
+                            ? CompletableFuture.completedStage(outcome)
+                            : writes.note(cast.voterId(), response.freshness())
+                                    .thenApply(_ -> outcome);
+                });
     }
 
     private SubmitOutcome decided(Box box, CastResponse response) {
@@ -131,11 +146,9 @@ public class BallotService {
             if (!box.rules().isSecret()) {
                 secrets.noteOpenBallot();
             }
+            outbox.inserted();
             announcer.tallyChanged(box.proposalId());
-            // A hidden tally has no streams.
-            if (!box.hidesUntilClose()) {
-                changes.ballotsCommitted(box.proposalId(), response.freshness());
-            }
+            changes.ballotsCommitted(box.proposalId(), response.freshness());
         }
         return new Decided(response);
     }

@@ -3,10 +3,8 @@ package com.rechain.dao.voting.ballot;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Caching;
-import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.electorate.BoxAccess;
 import com.rechain.dao.voting.electorate.BoxResponses;
-import com.rechain.dao.voting.electorate.VoterLookup;
 import com.rechain.dao.voting.electorate.VoterView;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -34,15 +32,12 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 public class BallotStatusResource {
     private final BoxAccess boxes;
-    private final VoterLookup voters;
-    private final BallotReads ballots;
     private final CurrentCaller caller;
+    private final BallotStatusReads statuses;
 
-    BallotStatusResource(
-            BoxAccess boxes, VoterLookup voters, BallotReads ballots, CurrentCaller caller) {
+    BallotStatusResource(BoxAccess boxes, CurrentCaller caller, BallotStatusReads statuses) {
+        this.statuses = statuses;
         this.boxes = boxes;
-        this.voters = voters;
-        this.ballots = ballots;
         this.caller = caller;
     }
 
@@ -67,18 +62,9 @@ public class BallotStatusResource {
         UUID voterId = caller.require().userId();
         return boxes.find(proposalId, Optional.of(voterId))
                 .map(box ->
-                        Response.ok(status(box, voterId))
+                        Response.ok(statuses.find(box, voterId))
                                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
                                 .build())
                 .orElseGet(BoxResponses::noProposal);
-    }
-
-    private BallotStatus status(Box box, UUID voterId) {
-        return voters.find(box, voterId, true)
-                .map(found ->
-                        new BallotStatus(
-                                found.view(),
-                                found.hasBallot() ? ballots.mine(box, voterId).orElse(null) : null))
-                .orElseGet(() -> new BallotStatus(null, null));
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.box;
 
-import com.rechain.dao.platform.sql.Columns;
+import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
@@ -8,9 +8,7 @@ import com.rechain.dao.tally.system.VotingSystem;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.proposal.ProposalPublished;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.util.List;
 
 /**
@@ -20,8 +18,8 @@ import java.util.List;
 public final class BoxCreation {
     private static final String AWAIT_ELECTORATE =
             """
-            INSERT INTO electorate (proposal_id, space_id, taken_at, state, next_attempt_at, weight_decimals)
-            VALUES (?, ?, ?, 'WAITING', ?, ?) ON DUPLICATE KEY UPDATE space_id = space_id\
+            INSERT IGNORE INTO electorate (proposal_id, space_id, taken_at, state, next_attempt_at, weight_decimals)
+            VALUES (?, ?, ?, 'WAITING', ?, ?)\
             """;
 
     private BoxCreation() {}
@@ -69,21 +67,21 @@ public final class BoxCreation {
     public static Box store(Connection connection, Box box, ProposalPublished published)
             throws SQLException {
         // The electorate comes first because freezing and canceling lock the two in this order too.
-        try (PreparedStatement insert = connection.prepareStatement(AWAIT_ELECTORATE)) {
-            Columns.set(insert, 1, box.proposalId());
-            Columns.set(insert, 2, box.spaceId());
-            Columns.set(insert, 3, box.startsAt());
-            Columns.set(insert, 4, box.startsAt());
-            insert.setObject(5, published.weightDecimals(), Types.INTEGER);
-            insert.executeUpdate();
-        }
-        // The lock on the electorate's row lets only one transaction find the box missing.
-        if (BoxRows.status(connection, box.proposalId()).isEmpty()) {
-            BoxRows.insert(connection, box);
-            LogRecordRows.append(connection, logRecord(box, published));
-        }
+        boolean isNew =
+                Sql.of(AWAIT_ELECTORATE)
+                                .with(
+                                        box.proposalId(),
+                                        box.spaceId(),
+                                        box.startsAt(),
+                                        box.startsAt(),
+                                        published.weightDecimals())
+                                .update(connection)
+                        == 1;
         String title = published.title();
-        if (title != null) {
+        if (isNew) {
+            BoxRows.insert(connection, box, title);
+            LogRecordRows.append(connection, logRecord(box, published));
+        } else if (title != null) {
             BoxRows.addTitle(connection, box.proposalId(), title);
         }
         return box;

@@ -11,19 +11,20 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The SQL of the box table. */
 public final class BoxRows {
     private static final String INSERT =
             """
             INSERT INTO box (proposal_id, space_id, choices, rules, rules_hash, starts_at, ends_at, scheduled_ends_at,
-                state, published_at, labels)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, 'WAITING', ?, ?) ON DUPLICATE KEY UPDATE space_id = space_id\
+                state, published_at, labels, title)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, 'WAITING', ?, ?, ?) ON DUPLICATE KEY UPDATE space_id = space_id\
             """;
     private static final String FIND =
             """
@@ -36,6 +37,10 @@ public final class BoxRows {
                     + " (PRIMARY) WHERE proposal_id ";
     private static final String MOVE =
             "UPDATE box SET state = ? WHERE proposal_id = ? AND state = ?";
+    private static final String BEGIN =
+            "UPDATE box SET state = 'OPEN', voters_listed = ? WHERE proposal_id = ? AND state = 'WAITING'";
+    private static final String ANY_ENDED =
+            "SELECT 1 FROM box WHERE state IN ('OPEN', 'TALLYING') AND ends_at <= ?";
     private static final String MOVE_END =
             "UPDATE box SET ends_at = ?, moved_because = ? WHERE proposal_id = ? AND state ="
                     + " 'OPEN'";
@@ -63,7 +68,8 @@ public final class BoxRows {
     private BoxRows() {}
 
     /** Stores a new box; an existing one does not change. */
-    public static void insert(Connection connection, Box box) throws SQLException {
+    public static void insert(Connection connection, Box box, @Nullable String title)
+            throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
             Columns.set(insert, 1, box.proposalId());
             Columns.set(insert, 2, box.spaceId());
@@ -75,6 +81,7 @@ public final class BoxRows {
             Columns.set(insert, 8, box.scheduledEnd());
             Columns.set(insert, 9, box.publishedAt());
             insert.setString(10, TextListJson.json(box.labels()));
+            insert.setString(11, title);
             insert.executeUpdate();
         }
     }
@@ -100,27 +107,33 @@ public final class BoxRows {
 
     public static Optional<BoxStatus> status(Connection connection, UUID proposalId)
             throws SQLException {
-        return Optional.ofNullable(statuses(connection, List.of(proposalId), "").get(proposalId));
+        return statuses(List.of(proposalId), "").first(connection, BoxRows::status);
     }
 
-    /** Locks the boxes in key order until the transaction ends, so that they cannot be closed. */
-    public static Map<UUID, BoxStatus> lockShared(
-            Connection connection, Collection<UUID> proposalIds) throws SQLException {
-        // MariaDB does not support FOR SHARE; both databases support this older form.
-        return statuses(connection, proposalIds, " ORDER BY proposal_id LOCK IN SHARE MODE");
-    }
-
-    /** Locks the boxes exclusively, in key order, until the transaction ends. */
-    public static Map<UUID, BoxStatus> lock(Connection connection, Collection<UUID> proposalIds)
+    /**
+     * Begins a transaction and locks the boxes in key order, in one round trip. The connection does
+     * not know of the transaction: end it with a statement.
+     *
+     * @param exclusively if not, the lock only keeps the boxes from being closed
+     */
+    public static Map<UUID, BoxStatus> beginAndLock(
+            Connection connection, Collection<UUID> proposalIds, boolean exclusively)
             throws SQLException {
-        return statuses(connection, proposalIds, " ORDER BY proposal_id FOR UPDATE");
+        // MariaDB does not support FOR SHARE; both databases support this older form.
+        return statuses(
+                        proposalIds,
+                        exclusively
+                                ? " ORDER BY proposal_id FOR UPDATE"
+                                : " ORDER BY proposal_id LOCK IN SHARE MODE")
+                .listAfter(Sql.of("START TRANSACTION"), connection, BoxRows::status)
+                .stream()
+                .collect(Collectors.toMap(BoxStatus::proposalId, status -> status));
     }
 
     /** Locks the box exclusively, so that no ballot can be written. */
     public static Optional<BoxStatus> lock(Connection connection, UUID proposalId)
             throws SQLException {
-        return Optional.ofNullable(
-                statuses(connection, List.of(proposalId), " FOR UPDATE").get(proposalId));
+        return statuses(List.of(proposalId), " FOR UPDATE").first(connection, BoxRows::status);
     }
 
     /**
@@ -135,6 +148,21 @@ public final class BoxRows {
             update.setString(3, from.name());
             return update.executeUpdate() == 1;
         }
+    }
+
+    /**
+     * Opens a box; returns false if it is not waiting.
+     *
+     * @param votersListed whether its voters are in voter_space already
+     */
+    public static boolean begin(Connection connection, UUID proposalId, boolean votersListed)
+            throws SQLException {
+        return Sql.of(BEGIN).with(votersListed, proposalId).update(connection) == 1;
+    }
+
+    /** Finds a row if a vote without a result has ended. */
+    public static Sql anyEnded(Instant endedBy) {
+        return Sql.of(ANY_ENDED).with(endedBy);
     }
 
     /** Moves the end of an open box. The transaction must hold its lock. */
@@ -186,22 +214,8 @@ public final class BoxRows {
         }
     }
 
-    private static Map<UUID, BoxStatus> statuses(
-            Connection connection, Collection<UUID> ids, String lock) throws SQLException {
-        Map<UUID, BoxStatus> rows = new HashMap<>();
-        try (PreparedStatement select =
-                connection.prepareStatement(STATUS + "IN " + Sql.marks(ids.size()) + lock)) {
-            int index = 1;
-            for (UUID id : ids) {
-                Columns.set(select, index++, id);
-            }
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    rows.put(Columns.id(row, 1), status(row));
-                }
-            }
-        }
-        return rows;
+    private static Sql statuses(Collection<UUID> ids, String lock) {
+        return Sql.of(STATUS + "IN ").add(Sql.marks(ids.size()), ids.toArray()).add(lock);
     }
 
     private static BoxStatus status(ResultSet row) throws SQLException {

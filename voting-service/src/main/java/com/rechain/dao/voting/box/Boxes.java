@@ -66,6 +66,11 @@ public class Boxes {
         return cache.get(proposalId);
     }
 
+    /** Keeps a box that this instance has just stored. */
+    public void keep(Box box) {
+        cache.keep(box.proposalId(), new Versioned<>(FROZEN, box));
+    }
+
     /** The box if it is in memory. Never blocks. */
     public Optional<Box> known(UUID proposalId) {
         return cache.known(proposalId);

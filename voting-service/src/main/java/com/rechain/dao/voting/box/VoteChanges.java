@@ -1,5 +1,8 @@
 package com.rechain.dao.voting.box;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.announce.AnnouncementLease;
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.cache.spec.Tags;
 import io.quarkus.runtime.ShutdownEvent;
@@ -8,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -18,7 +22,7 @@ import org.jboss.logging.Logger;
 /**
  * Announces to all instances which votes have changed, over the Redis channel of the caches. {@link
  * CacheRegistry#observe} receives it. All ballots of a vote within {@link #PAUSE} share one
- * message. While Redis is down, only this instance is told.
+ * message. While Redis is down, the other instances have to wait for it.
  */
 @ApplicationScoped
 public class VoteChanges {
@@ -26,6 +30,13 @@ public class VoteChanges {
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Map<UUID, Long> unannounced = new ConcurrentHashMap<>();
+
+    /** When each vote last changed, for as long as something from before may be kept in memory. */
+    private final Cache<String, Long> changes =
+            Caffeine.newBuilder()
+                    .expireAfterWrite(AnnouncementLease.LONGEST_KEPT.plusMinutes(1))
+                    .build();
+
     private final CacheRegistry caches;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
@@ -33,6 +44,11 @@ public class VoteChanges {
 
     VoteChanges(CacheRegistry caches) {
         this.caches = caches;
+        caches.observe((tag, version) -> {
+            if (tag.startsWith("vote:")) {
+                changes.asMap().merge(tag, version, Math::max);
+            }
+        });
     }
 
     void start(@Observes StartupEvent event) {
@@ -47,6 +63,13 @@ public class VoteChanges {
     /** The tag of a vote in announcements. Invalidate it when the state of the vote has changed. */
     public static String tag(UUID proposalId) {
         return Tags.of("vote", proposalId);
+    }
+
+    /**
+     * The last change of a vote that this instance has heard of lately, in microseconds; 0 if none.
+     */
+    public long changedAt(UUID proposalId) {
+        return Objects.requireNonNullElse(changes.getIfPresent(tag(proposalId)), 0L);
     }
 
     /**

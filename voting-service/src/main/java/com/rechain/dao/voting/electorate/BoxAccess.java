@@ -1,14 +1,17 @@
 package com.rechain.dao.voting.electorate;
 
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.member.Memberships;
 import com.rechain.dao.platform.space.Membership;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.space.SpaceMembers;
 import com.rechain.dao.voting.space.SpaceVisibility;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * Checks who may see a box. In a private space, only present members may see its boxes and vote.
@@ -19,13 +22,13 @@ public class BoxAccess {
     private final Boxes boxes;
     private final SpaceVisibility visibility;
     private final ElectorateReads electorate;
-    private final SpaceMembers members;
+    private final Memberships members;
 
     BoxAccess(
             Boxes boxes,
             SpaceVisibility visibility,
             ElectorateReads electorate,
-            SpaceMembers members) {
+            Memberships members) {
         this.boxes = boxes;
         this.visibility = visibility;
         this.electorate = electorate;
@@ -41,11 +44,14 @@ public class BoxAccess {
     }
 
     /**
-     * The box of a proposal, if it is in memory and known to be public. Then the caller does not
-     * need {@link #find}. Never blocks.
+     * The box of a proposal, if it is in memory and this user is known to see it. Then the caller
+     * does not need {@link #find}. Never blocks.
      */
-    public Optional<Box> known(UUID proposalId) {
-        return boxes.known(proposalId).filter(box -> visibility.isKnownPublic(box.spaceId()));
+    public Optional<Box> known(UUID proposalId, UUID userId) {
+        return boxes.known(proposalId)
+                .filter(box ->
+                        visibility.isKnownPublic(box.spaceId())
+                                || members.isKnownMember(box.spaceId(), userId));
     }
 
     /**
@@ -66,12 +72,26 @@ public class BoxAccess {
 
     /** Whether this user may see a box that the caller has read already. */
     public boolean maySee(Box box, Optional<UUID> userId) {
-        return !visibility.isPrivate(box.spaceId())
-                || userId.filter(user -> isMember(box, user)).isPresent();
+        return seenBy(userId).test(box);
     }
 
-    private boolean isMember(Box box, UUID user) {
-        return switch (members.find(box.spaceId(), user)) {
+    /** The same for the boxes of one request. It looks each membership up once. */
+    public Predicate<Box> seenBy(Optional<UUID> userId) {
+        Map<UUID, Membership> known = new HashMap<>();
+        return box ->
+                !visibility.isPrivate(box.spaceId())
+                        || userId.filter(user ->
+                                        isMember(
+                                                box,
+                                                user,
+                                                known.computeIfAbsent(
+                                                        box.spaceId(),
+                                                        space -> members.find(space, user))))
+                                .isPresent();
+    }
+
+    private boolean isMember(Box box, UUID user, Membership membership) {
+        return switch (membership) {
             case Membership.Member _ -> true;
             case Membership.NotMember _ -> false;
             // Without user-service the vote goes on: voters of the frozen electorate count as

@@ -9,6 +9,8 @@ import com.rechain.dao.voting.electorate.FlowRows.FlowQuery;
 import com.rechain.dao.voting.electorate.VoterView.FlowView;
 import com.rechain.dao.voting.electorate.invitee.InviteeRows;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -44,19 +46,37 @@ public class ElectorateReads {
     VoterView explained(Box box, ElectorateRows.Entry entry) {
         Voter voter = entry.voter();
         UUID proposalId = box.proposalId();
-        FlowQuery query = new FlowQuery(proposalId, voter.voterId(), BEFORE_ALL, PageLimit.MAXIMUM);
         return reads.read(connection ->
-                VoterView.of(
+                explained(
+                        connection,
                         proposalId,
                         voter,
                         box.rules().inviteesEligible()
                                 ? InviteeRows.inviteeOf(connection, proposalId, voter.voterId())
                                         .orElse(null)
                                 : null,
-                        voter.sourcesRoot() == null
-                                ? List.of()
-                                : FlowRows.received(connection, query),
-                        entry.delegated() ? FlowRows.given(connection, query) : List.of()));
+                        entry.delegated()));
+    }
+
+    /**
+     * The same from the database of {@code connection}.
+     *
+     * @param delegated whether anybody in the electorate has delegated weight
+     */
+    public static VoterView explained(
+            Connection connection,
+            UUID proposalId,
+            Voter voter,
+            @Nullable UUID inviteeId,
+            boolean delegated)
+            throws SQLException {
+        FlowQuery query = new FlowQuery(proposalId, voter.voterId(), BEFORE_ALL, PageLimit.MAXIMUM);
+        return VoterView.of(
+                proposalId,
+                voter,
+                inviteeId,
+                voter.sourcesRoot() == null ? List.of() : FlowRows.received(connection, query),
+                delegated ? FlowRows.given(connection, query) : List.of());
     }
 
     /** A page of the weight that a voter received, in the order in which sourcesRoot hashes it. */

@@ -82,7 +82,7 @@ public record VoterView(
                     int basisPoints) {}
 
     /** The same entry without the fields that reveal who has voted. */
-    VoterView sealed() {
+    public VoterView sealed() {
         return new VoterView(
                 proposalId,
                 userId,

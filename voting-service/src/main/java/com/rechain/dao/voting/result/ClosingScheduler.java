@@ -1,16 +1,22 @@
 package com.rechain.dao.voting.result;
 
+import com.rechain.dao.platform.ready.DueWork;
+import com.rechain.dao.voting.box.BoxRows;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Closes votes that have ended. Runs on every instance. */
 @ApplicationScoped
 public class ClosingScheduler {
     private final VoteCloser closer;
+    private final BooleanSupplier isDue;
 
-    ClosingScheduler(VoteCloser closer) {
+    ClosingScheduler(VoteCloser closer, ClosingConfig config, DueWork work) {
+        isDue = work.watch("closing", now -> List.of(BoxRows.anyEnded(now.minus(config.grace()))));
         this.closer = closer;
     }
 
@@ -20,6 +26,8 @@ public class ClosingScheduler {
             concurrentExecution = ConcurrentExecution.SKIP)
     @RunOnVirtualThread
     void closeDue() {
-        closer.closeDue();
+        if (isDue.getAsBoolean()) {
+            closer.closeDue();
+        }
     }
 }

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.export.DownloadName;
 import com.rechain.dao.platform.export.TableDownloads;
 import com.rechain.dao.platform.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.voting.box.Box;
@@ -24,6 +25,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -36,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** Shows the certified result of a vote over HTTP. */
 @Path("/api/v1/proposals/{id}/result")
 @Tag(name = "votes")
-@RunOnVirtualThread
 @APIResponse(
         responseCode = "404",
         description =
@@ -54,6 +55,7 @@ public class ResultResource {
     private final TableDownloads downloads;
     private final VoteTitles titles;
     private final CurrentCaller caller;
+    private final MemoryFirst memory;
 
     ResultResource(
             BoxAccess boxes,
@@ -63,7 +65,9 @@ public class ResultResource {
             MissingResultProblems missing,
             TableDownloads downloads,
             VoteTitles titles,
-            CurrentCaller caller) {
+            CurrentCaller caller,
+            MemoryFirst memory) {
+        this.memory = memory;
         this.boxes = boxes;
         this.results = results;
         this.responses = responses;
@@ -89,10 +93,14 @@ public class ResultResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ResultView.class)))
     @APIResponse(responseCode = "304", description = "Unchanged: If-None-Match has its ETag")
-    public Response result(
+    public CompletionStage<Response> result(
             @PathParam("id") UUID proposalId,
             @QueryParam("explain") @DefaultValue("false") boolean explain,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
+        return memory.answer(() -> find(proposalId, explain, known));
+    }
+
+    private Response find(UUID proposalId, boolean explain, @Nullable String known) {
         Optional<Box> box = boxes.find(proposalId, caller.userId());
         if (box.isEmpty()) {
             return BoxResponses.noProposal();
@@ -104,6 +112,7 @@ public class ResultResource {
 
     @GET
     @Path("/export")
+    @RunOnVirtualThread
     @Operation(
             operationId = "exportResult",
             summary = "The certified result as a table, for spreadsheets",

@@ -6,6 +6,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.secret.SecretElectionRows;
 import com.rechain.dao.voting.tally.TallyRows;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -83,9 +84,10 @@ public class VoteCloser {
     }
 
     /** Waits for the ballots that are being written; after it, no ballot can be stored. */
-    private static boolean lock(Connection connection, UUID proposalId, Instant endedBy)
+    private boolean lock(Connection connection, UUID proposalId, Instant endedBy)
             throws SQLException {
-        return BoxRows.lock(connection, proposalId)
+        return !SecretElectionRows.isChecking(connection, proposalId, clock.instant())
+                && BoxRows.lock(connection, proposalId)
                         .filter(row -> !row.endsAt().isAfter(endedBy))
                         .isPresent()
                 && BoxRows.move(connection, proposalId, BoxState.OPEN, BoxState.TALLYING);

@@ -19,7 +19,10 @@ public interface SecretBallotConfig {
     /** The number of threads that check proofs; by default half of the processors. */
     OptionalInt checkers();
 
-    /** How many answers may wait for each checker of proofs. A ballot beyond that gets a 429. */
+    /**
+     * How many answers may wait for each checker of proofs. A ballot beyond that gets a 429, except
+     * in the last minute of its vote.
+     */
     @WithDefault("120")
     @Min(100)
     int backlog();

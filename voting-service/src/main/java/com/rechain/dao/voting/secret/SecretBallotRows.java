@@ -37,10 +37,9 @@ public final class SecretBallotRows {
     /** A ballot that counts, with the weight that it has now. */
     record Counted(UUID voterId, BigInteger weight, String text) {}
 
-    /** Stores a voter's ballot in place of the one before. */
-    public static void put(Connection connection, UUID proposalId, UUID voterId, String ballot)
-            throws SQLException {
-        Sql.of(PUT).with(proposalId, voterId, ballot).update(connection);
+    /** The statement that stores a voter's ballot in place of the one before. */
+    public static Sql putting(UUID proposalId, UUID voterId, String ballot) {
+        return Sql.of(PUT).with(proposalId, voterId, ballot);
     }
 
     public static Seen seen(Connection connection, UUID proposalId, UUID voterId, String choice)

@@ -29,6 +29,11 @@ public final class SecretElectionRows {
             "SELECT sealed_keys FROM secret_election WHERE proposal_id = ? AND sealed_keys IS NOT NULL";
     private static final String DUE =
             "SELECT proposal_id FROM secret_election WHERE due_at <= ? ORDER BY due_at LIMIT 50";
+    private static final String ANY_DUE = "SELECT 1 FROM secret_election WHERE due_at <= ?";
+    private static final String CHECKING =
+            "UPDATE secret_election SET checking_until = ? WHERE proposal_id = ?";
+    private static final String IS_CHECKING =
+            "SELECT 1 FROM secret_election WHERE proposal_id = ? AND checking_until > ?";
     private static final String CLAIM =
             "UPDATE secret_election SET due_at = ? WHERE proposal_id = ? AND due_at <= ?";
     private static final String RELEASE =
@@ -85,6 +90,26 @@ public final class SecretElectionRows {
 
     public static List<UUID> due(Connection connection, Instant now) throws SQLException {
         return Sql.of(DUE).with(now).list(connection, row -> Columns.id(row, 1));
+    }
+
+    /** Finds a row if {@link #due} would. */
+    public static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now));
+    }
+
+    /**
+     * Keeps the box open until then, for ballots that were received in time and wait for their
+     * check.
+     */
+    public static int noteChecking(Connection connection, UUID proposalId, Instant until)
+            throws SQLException {
+        return Sql.of(CHECKING).with(until, proposalId).update(connection);
+    }
+
+    /** Whether an instance still checks ballots of this vote. */
+    public static boolean isChecking(Connection connection, UUID proposalId, Instant now)
+            throws SQLException {
+        return Sql.of(IS_CHECKING).with(proposalId, now).first(connection, _ -> true).isPresent();
     }
 
     /** Keeps other instances away until then; returns false if one was quicker. */

@@ -29,7 +29,7 @@ public class SpaceVisibility {
     private static final String PRIVATE = "PRIVATE";
     private static final String FIND = "SELECT visibility FROM space_visibility WHERE space_id = ?";
     private static final String SPACE = "space";
-    // Short: if an invalidation is lost, a private space is shown for that long.
+    // Short: if an invalidation may be lost, a private space is shown for that long.
     private static final Duration TTL = Duration.ofSeconds(5);
     private static final long MAX_BYTES = 4_000_000;
     private static final int WARMED = 200;
@@ -49,6 +49,7 @@ public class SpaceVisibility {
                                 .keyedBy("a space's id", UUID::fromString)
                                 .sharing("whether it is private", CODEC)
                                 .living(TTL)
+                                .keptUnderLease()
                                 .upTo(MAX_BYTES)
                                 .taggedBy(id -> List.of(tag(id)))
                                 .purgingAtTheEdge(SPACE)

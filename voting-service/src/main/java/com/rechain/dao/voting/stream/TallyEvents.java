@@ -2,30 +2,84 @@ package com.rechain.dao.voting.stream;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.announce.AnnouncementLease;
+import com.rechain.dao.platform.announce.Announcements;
 import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.response.ResponseCacheFactory;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.Phase;
+import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.tally.TallyReading;
 import com.rechain.dao.voting.tally.TallyService;
 import io.vertx.core.buffer.Buffer;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Reads tallies from the database and encodes them as events. */
 @ApplicationScoped
 public class TallyEvents {
+    private static final int MAX_RUNNING = 2_000;
+
     private final TallyService tallies;
     private final ResponseCacheFactory json;
+    private final VoteChanges changes;
+    private final Announcements announcements;
+    private final Clock clock;
     private final AtomicLong events = new AtomicLong();
 
-    TallyEvents(TallyService tallies, ResponseCacheFactory json) {
+    /**
+     * The last event of each running vote. It holds until a ballot is announced, or the vote ends.
+     */
+    private final Cache<UUID, Running> running =
+            Caffeine.newBuilder()
+                    .maximumSize(MAX_RUNNING)
+                    .expireAfterWrite(AnnouncementLease.LONGEST_KEPT)
+                    .build();
+
+    TallyEvents(
+            TallyService tallies,
+            ResponseCacheFactory json,
+            VoteChanges changes,
+            Announcements announcements,
+            Clock clock) {
+        this.clock = clock;
+        this.announcements = announcements;
+        this.changes = changes;
         this.tallies = tallies;
         this.json = json;
     }
 
+    private record Running(TallyEvent event, Instant endsAt) {}
+
     /** The tally of a box as it is now, including every commit up to {@code required}. */
     TallyEvent read(Box box, long required) {
-        TallyReading read = tallies.read(box, required);
+        long completeSince = announcements.lease().completeSince();
+        if (completeSince == Long.MAX_VALUE) {
+            // Only an instance that hears of every change can tell whether older data will do.
+            return event(tallies.read(box, required));
+        }
+        long changedAt = Math.max(completeSince, changes.changedAt(box.proposalId()));
+        Running held = running.getIfPresent(box.proposalId());
+        if (held != null
+                && held.event().version() > changedAt
+                && held.event().version() >= required
+                && clock.instant().isBefore(held.endsAt())) {
+            return held.event();
+        }
+        TallyReading read = tallies.readFromReplica(box, Math.max(required, changedAt));
+        TallyEvent event = event(read);
+        if (read.view().state().equals(Phase.ACTIVE.name())) {
+            running.put(box.proposalId(), new Running(event, read.view().endsAt()));
+        }
+        return event;
+    }
+
+    private TallyEvent event(TallyReading read) {
         String id = Etags.of(json.write(read.view().withoutTime())).replace("\"", "");
         // JSON has no line breaks, so it is one line of data.
         Buffer event =

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.UUID;
 
-/** A box with its status, the size of its electorate, and whether the reader has voted. */
-record ListedVote(Box box, BoxStatus status, Eligible eligible, boolean voted) {
+/** A box with its status and the size of its electorate. */
+record ListedVote(Box box, BoxStatus status, Eligible eligible) {
     private static final Set<SystemName> WITH_A_COUNTER_PER_OPTION =
             Set.of(SystemName.BASIC, SystemName.OPTIMISTIC, SystemName.SINGLE_CHOICE);
     private static final Set<QuorumBase> OF_WEIGHT =
@@ -33,6 +33,19 @@ record ListedVote(Box box, BoxStatus status, Eligible eligible, boolean voted) {
 
     boolean isHidden() {
         return box.hidesUntilClose() && !status.isUnsealed();
+    }
+
+    /**
+     * Until when its summary changes only by a ballot, a result or a cancellation, which are
+     * announced.
+     */
+    Instant steadyUntil(Instant now) {
+        return switch (status.state()) {
+            case WAITING -> status.startsAt();
+            case OPEN -> now.isBefore(status.startsAt()) ? status.startsAt() : status.endsAt();
+            case TALLYING, HELD -> now;
+            case DECRYPTING, CLOSED, CANCELED -> Instant.MAX;
+        };
     }
 
     Source sourceAt(Instant now) {

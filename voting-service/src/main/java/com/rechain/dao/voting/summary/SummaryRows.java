@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.summary;
 
-import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.outcome.Eligible;
@@ -13,7 +12,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -26,20 +24,25 @@ final class SummaryRows {
             SELECT box.proposal_id, box.space_id, box.choices, box.rules, box.rules_hash, box.starts_at,
                 COALESCE(box.scheduled_ends_at, box.ends_at), box.published_at, box.labels,
                 box.state, box.outcome, box.ends_at, box.delegated,
-                COALESCE(electorate.total_weight, 0), COALESCE(electorate.voters, 0), ballot.revision
+                COALESCE(electorate.total_weight, 0), COALESCE(electorate.voters, 0)
             FROM box STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
-            LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
             WHERE box.proposal_id IN \
             """;
+    private static final String VOTED =
+            "SELECT proposal_id FROM ballot FORCE INDEX (PRIMARY) WHERE voter_id = ? AND proposal_id IN ";
     private static final String RESULTS =
             "SELECT proposal_id, document FROM result WHERE round = 1 AND proposal_id IN ";
 
     private SummaryRows() {}
 
-    static List<ListedVote> votes(Connection connection, List<UUID> ids, Optional<UUID> voterId)
+    static List<ListedVote> votes(Connection connection, List<UUID> ids) throws SQLException {
+        return among(Sql.of(VOTES), ids).list(connection, SummaryRows::vote);
+    }
+
+    /** Filters the ids to the votes in which the voter has a ballot. */
+    static List<UUID> voted(Connection connection, UUID voterId, List<UUID> ids)
             throws SQLException {
-        return among(Sql.of(VOTES).with(voterId.orElse(Ids.BEFORE_ALL)), ids)
-                .list(connection, SummaryRows::vote);
+        return among(Sql.of(VOTED).with(voterId), ids).list(connection, row -> Columns.id(row, 1));
     }
 
     /** The certified documents by proposal. */
@@ -67,10 +70,6 @@ final class SummaryRows {
                         box.startsAt(),
                         Columns.instant(row, 12),
                         row.getBoolean(13));
-        return new ListedVote(
-                box,
-                status,
-                new Eligible(Columns.number(row, 14), row.getLong(15)),
-                row.getInt(16) > 0);
+        return new ListedVote(box, status, new Eligible(Columns.number(row, 14), row.getLong(15)));
     }
 }

@@ -17,4 +17,8 @@ public record VoteSummary(
         @Schema(
                         description =
                                 "Null before the vote opens, while it is hidden, and if it was canceled")
-                @Nullable VoteStanding standing) {}
+                @Nullable VoteStanding standing) {
+    VoteSummary withBallot() {
+        return new VoteSummary(proposalId, authorId, state, true, hidden, standing);
+    }
+}

@@ -2,13 +2,13 @@ package com.rechain.dao.voting.summary;
 
 import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Etags;
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.response.ConditionalResponses;
 import com.rechain.dao.platform.response.PreparedResponse;
 import com.rechain.dao.platform.response.ResponseCacheFactory;
 import com.rechain.dao.voting.space.SpaceVisibility;
-import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
@@ -20,6 +20,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 /** Shows the summaries of several votes over HTTP. */
 @Path("/api/v1/vote-summaries")
 @Tag(name = "votes")
-@RunOnVirtualThread
 public class VoteSummaryResource {
     private static final int MAX_IDS = 50;
 
@@ -40,13 +40,16 @@ public class VoteSummaryResource {
     private final ResponseCacheFactory answers;
     private final ConditionalResponses responses;
     private final CurrentCaller caller;
+    private final MemoryFirst memory;
 
     VoteSummaryResource(
             VoteSummaries summaries,
             SpaceVisibility visibility,
             ResponseCacheFactory answers,
             ConditionalResponses responses,
-            CurrentCaller caller) {
+            CurrentCaller caller,
+            MemoryFirst memory) {
+        this.memory = memory;
         this.summaries = summaries;
         this.visibility = visibility;
         this.answers = answers;
@@ -72,7 +75,7 @@ public class VoteSummaryResource {
     @APIResponse(
             responseCode = "400",
             description = "malformed-request: no id, more than 50, or one that is not valid")
-    public Response find(
+    public CompletionStage<Response> find(
             @Parameter(
                             description =
                                     "The id of a proposal. Repeat the parameter for each, up to 50 times",
@@ -80,8 +83,13 @@ public class VoteSummaryResource {
                     @QueryParam("id")
                     List<String> ids,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
+        List<UUID> wanted = parse(ids);
+        return memory.answer(() -> answer(wanted, known));
+    }
+
+    private Response answer(List<UUID> ids, @Nullable String known) {
         Optional<UUID> userId = caller.userId();
-        VoteSummaries.Found found = summaries.find(parse(ids), userId);
+        VoteSummaries.Found found = summaries.find(ids, userId);
         byte[] body = answers.write(new VoteSummaryList(found.items()));
         PreparedResponse answer =
                 PreparedResponse.plain(

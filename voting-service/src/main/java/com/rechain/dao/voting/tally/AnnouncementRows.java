@@ -21,10 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The SQL that makes sure that only one instance announces a tally. */
 final class AnnouncementRows {
     private static final String PREPARE =
-            """
-            INSERT INTO tally_announcement (proposal_id, announced_at, fingerprint) VALUES (?, ?, ?)
-            ON DUPLICATE KEY UPDATE announced_at = announced_at\
-            """;
+            "INSERT INTO tally_announcement (proposal_id, announced_at, fingerprint) VALUES ";
+    private static final String IF_MISSING = " ON DUPLICATE KEY UPDATE announced_at = announced_at";
     private static final String CLAIM =
             """
             UPDATE tally_announcement SET announced_at = ?, fingerprint = ?
@@ -43,9 +41,17 @@ final class AnnouncementRows {
 
     private AnnouncementRows() {}
 
+    /** Locks the rows of these proposals in their order, and adds the missing ones. */
+    static void lock(Connection connection, List<UUID> proposalIds) throws SQLException {
+        Sql.of(PREPARE)
+                .rows(proposalIds, id -> Sql.row(id, Instant.EPOCH, NOTHING))
+                .add(IF_MISSING)
+                .update(connection);
+    }
+
     /**
-     * Claims the announcement of a tally. Returns false if this fingerprint was announced already,
-     * or the last announcement is too recent.
+     * Claims the announcement of a tally whose row is locked. Returns false if this fingerprint was
+     * announced already, or the last announcement is too recent.
      */
     static boolean claim(
             Connection connection,
@@ -54,12 +60,7 @@ final class AnnouncementRows {
             Instant now,
             Instant lastBefore)
             throws SQLException {
-        try (PreparedStatement prepare = connection.prepareStatement(PREPARE)) {
-            Columns.set(prepare, 1, proposalId);
-            Columns.set(prepare, 2, Instant.EPOCH);
-            prepare.setBytes(3, NOTHING);
-            prepare.executeUpdate();
-        }
+
         try (PreparedStatement claim = connection.prepareStatement(CLAIM)) {
             Columns.set(claim, 1, now);
             claim.setBytes(2, fingerprint);

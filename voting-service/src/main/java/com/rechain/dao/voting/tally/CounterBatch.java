@@ -46,11 +46,15 @@ public final class CounterBatch {
 
     /** The running tally of one of the votes, as the tally route computes it. */
     public TallyView tally(Box box, BoxStatus status, Eligible eligible, Instant now) {
+        return TallyView.of(box, new TallySnapshot(status, running(box), eligible, null), now, now);
+    }
+
+    Tally running(Box box) {
         Tally tally = box.emptyTally();
         for (Counter counter : counters.getOrDefault(box.proposalId(), List.of())) {
             TallyRows.add(tally, box, counter.choice(), counter.count());
         }
-        return TallyView.of(box, new TallySnapshot(status, tally, eligible, null), now, now);
+        return tally;
     }
 
     private static Counter counter(ResultSet row) throws SQLException {

@@ -1,8 +1,11 @@
 package com.rechain.dao.voting.tally;
 
 import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.event.outbox.OutboxConfig;
+import com.rechain.dao.platform.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.event.outbox.OutboxRows;
 import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.sql.ShardSlot;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
@@ -20,6 +23,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jboss.logging.Logger;
 
 /**
@@ -40,8 +45,16 @@ public class TallyAnnouncer {
     private final Outbox outbox;
     private final TallyConfig config;
     private final Clock clock;
+    private final OutboxConfig shards;
 
-    TallyAnnouncer(Boxes boxes, Primary primary, Outbox outbox, TallyConfig config, Clock clock) {
+    TallyAnnouncer(
+            Boxes boxes,
+            Primary primary,
+            Outbox outbox,
+            TallyConfig config,
+            Clock clock,
+            OutboxConfig shards) {
+        this.shards = shards;
         this.boxes = boxes;
         this.primary = primary;
         this.outbox = outbox;
@@ -59,19 +72,33 @@ public class TallyAnnouncer {
             concurrentExecution = ConcurrentExecution.SKIP)
     @RunOnVirtualThread
     void announceChanged() {
-        for (UUID proposalId : List.copyOf(changed)) {
-            // Removed first, so that a ballot that is stored during the read adds it again.
-            changed.remove(proposalId);
-            try {
-                if (!announce(proposalId)) {
-                    changed.add(proposalId);
-                }
-            } catch (RuntimeException e) {
-                LOG.debugf(
-                        "Failed to announce the tally of proposal %s; will retry: %s",
-                        proposalId, e.getMessage());
-                changed.add(proposalId);
+        List<UUID> due = changed.stream().sorted().toList();
+        // Removed first, so that a ballot that is stored during the read adds its vote again.
+        due.forEach(changed::remove);
+        for (List<UUID> ofShard :
+                due.stream()
+                        .collect(Collectors.groupingBy(id -> ShardSlot.of(id) % shards.relays()))
+                        .values()) {
+            ofShard.stream().gather(Gatherers.windowFixed(PART)).forEach(this::tryToAnnounce);
+        }
+    }
+
+    private void tryToAnnounce(List<UUID> proposalIds) {
+        try {
+            List<Box> shown =
+                    proposalIds.stream()
+                            .flatMap(id -> boxes.find(id).stream())
+                            .filter(box -> !box.hidesUntilClose())
+                            .toList();
+            if (!shown.isEmpty()) {
+                changed.addAll(primary.transact(connection -> announce(connection, shown)));
+                outbox.inserted();
             }
+        } catch (RuntimeException e) {
+            LOG.debugf(
+                    "Failed to announce %d tallies; will retry: %s",
+                    proposalIds.size(), e.getMessage());
+            changed.addAll(proposalIds);
         }
     }
 
@@ -100,36 +127,32 @@ public class TallyAnnouncer {
         return boxes.known(proposalId).filter(Box::hidesUntilClose).isPresent();
     }
 
-    /** Announces a tally if it has changed; returns false if that must be tried again later. */
-    private boolean announce(UUID proposalId) {
-        return boxes.find(proposalId)
-                .filter(box -> !box.hidesUntilClose())
-                .map(box -> primary.transact(connection -> announce(connection, box)))
-                .orElse(true);
-    }
-
-    private boolean announce(Connection connection, Box box) throws SQLException {
-        Tally tally = TallyRows.running(connection, box);
-        if (tally.counters().isEmpty()) {
-            return true;
-        }
-        byte[] fingerprint = AnnouncementRows.fingerprint(tally.counters());
-        if (AnnouncementRows.isAnnounced(connection, box.proposalId(), fingerprint)) {
-            return true;
-        }
+    /**
+     * Announces the tallies that have changed. Returns the votes that must be tried again later.
+     */
+    private List<UUID> announce(Connection connection, List<Box> shown) throws SQLException {
+        List<UUID> ids = shown.stream().map(Box::proposalId).toList();
+        AnnouncementRows.lock(connection, ids);
+        CounterBatch counters = CounterBatch.read(connection, ids);
         Instant now = clock.instant();
-        Instant lastBefore = now.minus(config.announceEvery());
-        if (!AnnouncementRows.claim(connection, box.proposalId(), fingerprint, now, lastBefore)) {
-            return false;
+        List<OutboxMessage> events = new ArrayList<>();
+        List<UUID> tooSoon = new ArrayList<>();
+        for (Box box : shown) {
+            Tally tally = counters.running(box);
+            if (tally.counters().isEmpty()) {
+                continue;
+            }
+            UUID id = box.proposalId();
+            byte[] fingerprint = AnnouncementRows.fingerprint(tally.counters());
+            if (AnnouncementRows.claim(
+                    connection, id, fingerprint, now, now.minus(config.announceEvery()))) {
+                events.add(outbox.message(TallyUpdated.TYPE, id, TallyUpdated.of(box, tally, now)));
+            } else if (!AnnouncementRows.isAnnounced(connection, id, fingerprint)) {
+                tooSoon.add(id);
+            }
         }
-        // Like the events of ballots, it waits for the relay's next batch.
-        OutboxRows.insert(
-                connection,
-                List.of(
-                        outbox.message(
-                                TallyUpdated.TYPE,
-                                box.proposalId(),
-                                TallyUpdated.of(box, tally, now))));
-        return true;
+        // Like the events of ballots, they wait for the relay's next batch.
+        OutboxRows.insert(connection, events);
+        return tooSoon;
     }
 }

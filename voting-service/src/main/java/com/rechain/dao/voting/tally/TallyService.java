@@ -6,6 +6,7 @@ import com.rechain.dao.platform.cache.spec.CacheEntry;
 import com.rechain.dao.platform.cache.spec.Loader;
 import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.platform.replica.freshness.Freshness;
 import com.rechain.dao.platform.response.PreparedResponse;
@@ -40,6 +41,7 @@ public class TallyService {
     private final PrimaryFirstReads reads;
     private final Clock clock;
     private final Timer ages;
+    private final ReplicaReads replica;
 
     TallyService(
             CacheRegistry caches,
@@ -49,7 +51,9 @@ public class TallyService {
             Freshness freshness,
             PrimaryFirstReads reads,
             Clock clock,
-            MeterRegistry metrics) {
+            MeterRegistry metrics,
+            ReplicaReads replica) {
+        this.replica = replica;
         this.answers = answers;
         this.boxes = boxes;
         this.freshness = freshness;
@@ -92,10 +96,28 @@ public class TallyService {
 
     /** Reads the tally now, without a cache. It includes every commit up to {@code required}. */
     public TallyReading read(Box box, long required) {
-        Versioned<TallySnapshot> read =
-                reads.read(required, connection -> TallySnapshot.read(connection, box));
-        TallyView view =
-                TallyView.of(box, read.value(), Micros.toInstant(read.version()), clock.instant());
-        return new TallyReading(view, read.version(), read.value().row().isUnsealed());
+        return reading(box, reads.read(required, connection -> TallySnapshot.find(connection, box)))
+                .orElseThrow(() -> new IllegalStateException("the box is missing in the database"));
+    }
+
+    /** The same from the replica, if that has every commit up to {@code required}, and the box. */
+    public TallyReading readFromReplica(Box box, long required) {
+        return reading(
+                        box,
+                        replica.read(required, connection -> TallySnapshot.find(connection, box)))
+                .orElseGet(() -> read(box, required));
+    }
+
+    private Optional<TallyReading> reading(Box box, Versioned<Optional<TallySnapshot>> read) {
+        return read.value()
+                .map(snapshot ->
+                        new TallyReading(
+                                TallyView.of(
+                                        box,
+                                        snapshot,
+                                        Micros.toInstant(read.version()),
+                                        clock.instant()),
+                                read.version(),
+                                snapshot.row().isUnsealed()));
     }
 }

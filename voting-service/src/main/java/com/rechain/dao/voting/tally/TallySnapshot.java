@@ -17,6 +17,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +39,14 @@ record TallySnapshot(
                 eligible);
     }
 
-    static TallySnapshot read(Connection connection, Box box) throws SQLException {
-        BoxStatus row =
-                BoxRows.status(connection, box.proposalId())
-                        .orElseThrow(() ->
-                                new IllegalStateException("the box is missing in the database"));
+    /** Empty if the database of {@code connection} lacks the box. */
+    static Optional<TallySnapshot> find(Connection connection, Box box) throws SQLException {
+        Optional<BoxStatus> row = BoxRows.status(connection, box.proposalId());
+        return row.isEmpty() ? Optional.empty() : Optional.of(read(connection, box, row.get()));
+    }
+
+    private static TallySnapshot read(Connection connection, Box box, BoxStatus row)
+            throws SQLException {
         Eligible eligible =
                 ElectorateRows.find(connection, box.proposalId())
                         .map(Electorate::eligible)

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.trustee;
 import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.member.Memberships;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
@@ -10,7 +11,6 @@ import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.space.Membership;
 import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.platform.userservice.UserServiceClient;
-import com.rechain.dao.voting.space.SpaceMembers;
 import com.rechain.dao.voting.space.SpaceRoles;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
         description = "unavailable: the membership cannot be checked now")
 public class TrusteeResource {
     private final TrusteeService trustees;
-    private final SpaceMembers members;
+    private final Memberships members;
     private final UserServiceClient users;
     private final PrimaryFirstReads reads;
     private final SpaceRoles roles;
@@ -70,7 +70,7 @@ public class TrusteeResource {
 
     TrusteeResource(
             TrusteeService trustees,
-            SpaceMembers members,
+            Memberships members,
             UserServiceClient users,
             PrimaryFirstReads reads,
             SpaceRoles roles,

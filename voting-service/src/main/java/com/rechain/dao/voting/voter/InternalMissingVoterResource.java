@@ -61,6 +61,11 @@ public class InternalMissingVoterResource {
             @QueryParam("after") @Nullable UUID after,
             @QueryParam("limit") @DefaultValue("" + MAX_PAGE_SIZE) @Min(1) @Max(MAX_PAGE_SIZE)
                     int limit) {
+        MissingVoters found = voters.find(proposalId, after, limit);
+        if (!found.voters().isEmpty()) {
+            return Response.ok(found).build();
+        }
+        // Read again if it is frozen, which may have happened just now.
         Optional<Electorate> electorate = electorates.find(proposalId);
         if (electorate.isEmpty()) {
             return BoxResponses.noProposal();

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 public class MissingVoterReads {
     private static final String MISSING =
             """
-            SELECT entry.voter_id FROM electorate_entry entry
-                LEFT JOIN ballot ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
-            WHERE entry.proposal_id = ? AND ballot.voter_id IS NULL
+            SELECT entry.voter_id FROM electorate STRAIGHT_JOIN electorate_entry entry ON entry.proposal_id = electorate.proposal_id
+            LEFT JOIN ballot ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
+            WHERE electorate.proposal_id = ? AND electorate.state = 'READY' AND ballot.voter_id IS NULL
                 AND entry.own_weight + entry.received_weight > entry.overridden_weight\
             """;
     private static final String PAGE =

@@ -1,16 +1,21 @@
 package com.rechain.dao.voting.voter;
 
+import com.rechain.dao.platform.ready.DueWork;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Adds the voters of votes that have opened to their spaces. Runs on every instance. */
 @ApplicationScoped
 public class VoterSpaceScheduler {
     private final VoterSpaces spaces;
+    private final BooleanSupplier isDue;
 
-    VoterSpaceScheduler(VoterSpaces spaces) {
+    VoterSpaceScheduler(VoterSpaces spaces, DueWork work) {
+        isDue = work.watch("voter spaces", _ -> List.of(VoterSpaces.anyNew()));
         this.spaces = spaces;
     }
 
@@ -20,6 +25,8 @@ public class VoterSpaceScheduler {
             concurrentExecution = ConcurrentExecution.SKIP)
     @RunOnVirtualThread
     void addNew() {
-        spaces.addNew();
+        if (isDue.getAsBoolean()) {
+            spaces.addNew();
+        }
     }
 }

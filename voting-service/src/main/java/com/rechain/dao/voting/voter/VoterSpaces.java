@@ -27,6 +27,8 @@ public class VoterSpaces {
             SELECT voter_id FROM electorate_entry
             WHERE proposal_id = ? AND voter_id > ? ORDER BY voter_id LIMIT ?\
             """;
+    private static final String ANY_NEW =
+            "SELECT 1 FROM box WHERE state = 'OPEN' AND voters_listed = FALSE";
     private static final String DONE = "UPDATE box SET voters_listed = TRUE WHERE proposal_id = ?";
     private static final String FIND = "SELECT space_id FROM voter_space WHERE voter_id = ?";
 
@@ -37,6 +39,11 @@ public class VoterSpaces {
     }
 
     private record Vote(UUID proposalId, UUID spaceId) {}
+
+    /** Finds a row if {@link #addNew} has work. */
+    static Sql anyNew() {
+        return Sql.of(ANY_NEW);
+    }
 
     /** Adds the voters of votes that have opened. */
     public void addNew() {

@@ -190,7 +190,7 @@ class VoteSummaryIT {
         // Schedulers read single votes meanwhile.
         assertThat(statements)
                 .filteredOn(statement -> statement.matches(".*proposal_id IN \\([^)]*,.*"))
-                .hasSize(2);
+                .hasSize(3);
     }
 
     @Test

@@ -70,7 +70,7 @@ public class Votes {
 
     public void awaitElectorate(UUID proposalId) {
         await(() -> {
-            freezer.freezeNext();
+            freezer.freezeSome();
             return electorates.find(proposalId).filter(Electorate::isReady).isPresent();
         });
     }

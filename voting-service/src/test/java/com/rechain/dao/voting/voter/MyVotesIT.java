@@ -153,10 +153,11 @@ class MyVotesIT {
                         }
                         long before = rowsRead(connection);
                         assertThat(
-                                        PendingVotes.open(
+                                        OpenVoteRows.pending(
                                                 connection,
                                                 voter.userId(),
-                                                PendingVotes.Position.after(null, mine.startsAt()),
+                                                List.of(mine.spaceId()),
+                                                OpenVoteRows.Position.after(null, mine.startsAt()),
                                                 21))
                                 .hasSize(1);
                         return rowsRead(connection) - before;

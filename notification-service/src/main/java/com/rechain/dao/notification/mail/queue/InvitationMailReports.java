@@ -1,6 +1,7 @@
 package com.rechain.dao.notification.mail.queue;
 
 import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.platform.ready.DueWork;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.Sql;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
@@ -47,14 +49,18 @@ public class InvitationMailReports {
     private static final String REPORTED = "UPDATE mail SET delay_reported = TRUE WHERE id IN ";
     private static final String WAITING =
             "SELECT state, link_id FROM invitation_mail_report ORDER BY state, link_id LIMIT 1000";
+    private static final String ANY_WAITING = "SELECT 1 FROM invitation_mail_report";
     private static final String REMOVE =
             "DELETE FROM invitation_mail_report WHERE state = ? AND link_id IN ";
 
     private final Primary primary;
     private final PeopleApi users;
     private final MailConfig config;
+    private final BooleanSupplier isDue;
 
-    InvitationMailReports(Primary primary, @RestClient PeopleApi users, MailConfig config) {
+    InvitationMailReports(
+            Primary primary, @RestClient PeopleApi users, MailConfig config, DueWork work) {
+        isDue = work.watch("mail reports", _ -> List.of(Sql.of(ANY_WAITING)));
         this.primary = primary;
         this.users = users;
         this.config = config;
@@ -126,6 +132,9 @@ public class InvitationMailReports {
             every = "5s",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void send() {
+        if (!isDue.getAsBoolean()) {
+            return;
+        }
         primary
                 .call(connection ->
                         Sql.of(WAITING)

@@ -3,6 +3,7 @@ package com.rechain.dao.notification.mail.queue;
 import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.platform.sql.ExpiredRows;
 import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.sql.Sql;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,6 +25,9 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class MailQueue {
     private static final Logger LOG = Logger.getLogger(MailQueue.class);
+
+    private static final String ANY_DUE =
+            "SELECT 1 FROM mail WHERE urgent IN (TRUE, FALSE) AND due_at <= ?";
 
     private final Primary primary;
     private final MailRows rows;
@@ -57,6 +61,18 @@ public class MailQueue {
         metrics.gauge("dao.mail.waiting", waiting);
         metrics.gauge("dao.mail.paused", paused);
         metrics.gauge("dao.mail.oldest.age.seconds", oldestAgeSeconds);
+    }
+
+    /** Finds a row if a mail is due. */
+    public static Sql anyDue(Instant now) {
+        return Sql.of(ANY_DUE).with(now);
+    }
+
+    /** Whether a mail is due. It costs less than a claim that finds none. */
+    public boolean hasDue() {
+        return primary.call(connection ->
+                        anyDue(clock.instant()).add(" LIMIT 1").first(connection, _ -> true))
+                .isPresent();
     }
 
     /** Queues a mail that is no notification, in the current transaction. */

@@ -9,7 +9,6 @@ import com.rechain.dao.platform.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -35,8 +34,12 @@ public class NotificationMails {
             SELECT account_id, id FROM notification WHERE mail_at <= ?
             ORDER BY mail_at, account_id LIMIT ? FOR UPDATE SKIP LOCKED\
             """;
+    private static final String ANY_DUE = "SELECT 1 FROM notification WHERE mail_at <= ?";
     private static final String ASSIGN_TO_MAIL =
-            "UPDATE notification SET mail_id = ?, mail_at = NULL WHERE account_id = ? AND id = ?";
+            "UPDATE notification SET mail_at = NULL, mail_id = CASE account_id";
+
+    /** The server compares each row with all of a statement. */
+    private static final int ASSIGNED_AT_ONCE = 100;
 
     private final Primary primary;
     private final MailRows rows;
@@ -51,6 +54,18 @@ public class NotificationMails {
     }
 
     private record Due(UUID accountId, UUID id) {}
+
+    /** Finds a row if a notification is due for a mail. */
+    public static Sql anyDue(Instant now) {
+        return Sql.of(ANY_DUE).with(now);
+    }
+
+    /** Whether {@link #collect} has work. */
+    public boolean hasDue() {
+        return primary.call(connection ->
+                        anyDue(clock.instant()).add(" LIMIT 1").first(connection, _ -> true))
+                .isPresent();
+    }
 
     /**
      * Makes the mails for one batch of recipients. Returns how many; 0 if nothing is due, or if
@@ -93,14 +108,21 @@ public class NotificationMails {
 
     private static void put(Connection connection, List<Due> due, Map<UUID, UUID> mails)
             throws SQLException {
-        try (PreparedStatement put = connection.prepareStatement(ASSIGN_TO_MAIL)) {
-            for (Due one : due) {
-                Columns.set(put, 1, mails.getOrDefault(one.accountId(), one.id()));
-                Columns.set(put, 2, one.accountId());
-                Columns.set(put, 3, one.id());
-                put.addBatch();
-            }
-            put.executeBatch();
+        for (int from = 0; from < due.size(); from += ASSIGNED_AT_ONCE) {
+            List<Due> some = due.subList(from, Math.min(due.size(), from + ASSIGNED_AT_ONCE));
+            Sql assign = Sql.of(ASSIGN_TO_MAIL);
+            some.forEach(one ->
+                    assign.add(" WHEN ? THEN ?", one.accountId(), mails.get(one.accountId())));
+            assign.add(" END WHERE ")
+                    .add(
+                            Sql.joined(
+                                    some.stream()
+                                            .map(one ->
+                                                    Sql.of("(account_id = ? AND id = ?)")
+                                                            .with(one.accountId(), one.id()))
+                                            .toList(),
+                                    " OR "))
+                    .update(connection);
         }
     }
 }

@@ -7,12 +7,15 @@ import com.rechain.dao.notification.mail.queue.MailQueue;
 import com.rechain.dao.notification.mail.queue.MailResult;
 import com.rechain.dao.notification.mail.queue.NotificationMails;
 import com.rechain.dao.platform.failure.RetryLog;
+import com.rechain.dao.platform.ready.DueWork;
+import com.rechain.dao.platform.replica.monitor.ReplicaPace;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /** Collects and sends the mails that are due, in every instance. */
@@ -24,13 +27,22 @@ public class MailScheduler {
     private final MailQueue queue;
     private final MailDispatch dispatch;
     private final MailConfig config;
+    private final ReplicaPace pace;
+    private final BooleanSupplier isDue;
     private volatile boolean stopping;
 
     MailScheduler(
             NotificationMails notifications,
             MailQueue queue,
             MailDispatch dispatch,
-            MailConfig config) {
+            MailConfig config,
+            ReplicaPace pace,
+            DueWork work) {
+        isDue =
+                work.watch(
+                        "mails",
+                        now -> List.of(MailQueue.anyDue(now), NotificationMails.anyDue(now)));
+        this.pace = pace;
         this.notifications = notifications;
         this.queue = queue;
         this.dispatch = dispatch;
@@ -51,6 +63,9 @@ public class MailScheduler {
             every = "${dao.mail.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() throws InterruptedException {
+        if (!isDue.getAsBoolean()) {
+            return;
+        }
         if (config.enabled()) {
             dispatch.run(this::claim);
         } else {
@@ -74,8 +89,12 @@ public class MailScheduler {
     /** Up to {@code most} mails that are due; none if the service stops or the database is down. */
     private List<ClaimedMail> claim(int most) {
         try {
-            List<ClaimedMail> mails = stopping ? List.of() : queue.claim(most);
-            return mails.isEmpty() && !stopping && notifications.collect() > 0
+            pace.awaitReplica();
+            List<ClaimedMail> mails = stopping || !queue.hasDue() ? List.of() : queue.claim(most);
+            return mails.isEmpty()
+                            && !stopping
+                            && notifications.hasDue()
+                            && notifications.collect() > 0
                     ? queue.claim(most)
                     : mails;
         } catch (RuntimeException e) {

@@ -22,6 +22,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /** Queues the deliveries of webhooks, and records their attempts. */
 @ApplicationScoped
 public class Deliveries {
+    /** How far the clocks of two databases may be apart. */
+    private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
+
     private final Primary primary;
     private final Webhooks webhooks;
     private final WebhookConfig config;
@@ -61,11 +65,7 @@ public class Deliveries {
     /** Queues an event for the webhooks of its space, in the current transaction. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void add(Event event, UUID spaceId) {
-        List<WebhookView> interested =
-                webhooks.of(spaceId).stream()
-                        .filter(webhook ->
-                                webhook.active() && webhook.events().contains(event.type()))
-                        .toList();
+        List<WebhookView> interested = interested(event, spaceId);
         primary.call(connection -> {
             for (WebhookView webhook : interested) {
                 DeliveryRows.add(
@@ -73,6 +73,20 @@ public class Deliveries {
             }
             return interested.size();
         });
+    }
+
+    /** Whether a webhook of the space wants to be told of the event. */
+    public boolean isWanted(Event event, UUID spaceId) {
+        return !interested(event, spaceId).isEmpty();
+    }
+
+    /** An event that is read again must not reach a webhook that was added after it. */
+    private List<WebhookView> interested(Event event, UUID spaceId) {
+        return webhooks.of(spaceId).stream()
+                .filter(webhook -> webhook.active() && webhook.events().contains(event.type()))
+                .filter(webhook ->
+                        webhook.createdAt().isBefore(event.occurredAt().plus(CLOCKS_APART)))
+                .toList();
     }
 
     /** A page of the deliveries of a webhook, the newest first. */

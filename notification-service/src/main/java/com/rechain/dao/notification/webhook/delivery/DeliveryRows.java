@@ -28,6 +28,7 @@ final class DeliveryRows {
             """
             SELECT id FROM webhook_delivery WHERE due_at <= ? ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED\
             """;
+    private static final String ANY_DUE = "SELECT 1 FROM webhook_delivery WHERE due_at <= ?";
     private static final String CLAIM =
             "UPDATE webhook_delivery SET due_at = ?, tries = tries + 1 WHERE id = ?";
     private static final String BEGIN =
@@ -63,6 +64,11 @@ final class DeliveryRows {
             """;
 
     private DeliveryRows() {}
+
+    /** Finds a row if a delivery is due. */
+    static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now));
+    }
 
     /** A delivery to add. */
     record NewDelivery(

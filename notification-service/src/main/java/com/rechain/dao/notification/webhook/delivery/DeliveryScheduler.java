@@ -1,6 +1,7 @@
 package com.rechain.dao.notification.webhook.delivery;
 
 import com.rechain.dao.notification.webhook.WebhookConfig;
+import com.rechain.dao.platform.ready.DueWork;
 import com.rechain.dao.platform.webhook.AddressGuard;
 import com.rechain.dao.platform.webhook.WebhookClient;
 import com.rechain.dao.platform.webhook.WebhookKeys;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /** Sends the deliveries that are due, in every instance. */
@@ -29,9 +31,12 @@ public class DeliveryScheduler {
     private final Deliveries deliveries;
     private final WebhookKeys keys;
     private final WebhookClient client;
+    private final BooleanSupplier isDue;
     private volatile boolean stopping;
 
-    DeliveryScheduler(Deliveries deliveries, WebhookConfig config, Clock clock, Vertx vertx) {
+    DeliveryScheduler(
+            Deliveries deliveries, WebhookConfig config, Clock clock, Vertx vertx, DueWork work) {
+        isDue = work.watch("webhooks", DeliveryRows::anyDue);
         this.deliveries = deliveries;
         this.keys = new WebhookKeys(config.secret().map(String::valueOf));
         this.client =
@@ -56,7 +61,8 @@ public class DeliveryScheduler {
             every = "${dao.webhook.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
-        while (!stopping && sendDue()) {
+        boolean due = isDue.getAsBoolean();
+        while (due && !stopping && sendDue()) {
             // Repeat until nothing is due.
         }
     }

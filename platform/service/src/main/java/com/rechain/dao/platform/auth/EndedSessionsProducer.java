@@ -25,7 +25,7 @@ public class EndedSessionsProducer {
     EndedSessionsSource source(
             @ConfigProperty(name = "dao.user-service.url") URI userService,
             InternalConfig internal) {
-        return new EndedSessionsClient(() -> userService, internal.secret().orElse(""));
+        return new EndedSessionsClient(() -> userService, internal.secret().orElse(""), true);
     }
 
     @Produces

@@ -1,5 +1,8 @@
 package com.rechain.dao.platform.cache;
 
+import com.rechain.dao.platform.announce.AnnouncementLease;
+import com.rechain.dao.platform.announce.AnnouncementListener;
+import com.rechain.dao.platform.announce.Announcements;
 import com.rechain.dao.platform.cache.local.TagInvalidationTimes;
 import com.rechain.dao.platform.cache.redis.InvalidationCommand;
 import com.rechain.dao.platform.cache.redis.InvalidationMessage;
@@ -11,6 +14,7 @@ import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.time.Micros;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.Collection;
@@ -28,8 +32,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  * Creates the caches of a service from their declarations, finds them by name, and invalidates
  * their entries.
  */
+@Startup
 @ApplicationScoped
-public class CacheRegistry {
+public class CacheRegistry implements AnnouncementListener {
     /**
      * The pub/sub channel that tells the edge which tags have changed; a message is a list of tags,
      * separated by commas.
@@ -44,11 +49,13 @@ public class CacheRegistry {
     private final Clock clock;
     private final RedisKeys slots;
     private final String channel;
+    private final AnnouncementLease lease;
     private final Timer remoteStaleness;
     private volatile Consumer<TieredCache<?, ?>> afterFlush = _ -> {};
 
     CacheRegistry(
             RedisStore remote,
+            Announcements announcements,
             MeterRegistry metrics,
             Clock clock,
             @ConfigProperty(name = "quarkus.application.name") String service) {
@@ -56,8 +63,10 @@ public class CacheRegistry {
         this.metrics = metrics;
         this.clock = clock;
         slots = new RedisKeys(service);
-        channel = "dao:" + service + ":invalidate";
+        channel = announcements.channel();
+        lease = announcements.lease();
         remoteStaleness = metrics.timer("dao.cache.staleness", "cache", "all", "tier", "redis");
+        announcements.listen(this);
     }
 
     /**
@@ -70,7 +79,8 @@ public class CacheRegistry {
                 spec.values()
                         .codec()
                         .map(_ -> new SharedTier<>(spec, remote, stamps, slots, clock));
-        TieredCache<K, V> cache = new TieredCache<>(spec, shared, stamps, clock, metrics);
+        TieredCache<K, V> cache =
+                new TieredCache<>(spec, shared, stamps, lease::completeSince, clock, metrics);
         if (caches.putIfAbsent(spec.name(), cache) != null) {
             throw new IllegalStateException("two caches are named " + spec.name());
         }
@@ -93,13 +103,16 @@ public class CacheRegistry {
 
     /**
      * Tells the observers in all instances that what {@code tag} names has changed as of {@code
-     * version}. For changes on which no cache depends: while Redis is down, only this instance is
-     * told, and the message is not repeated later.
+     * version}. For changes that make no entry wrong at once. If Redis is down, the other instances
+     * are told when it is back.
      */
     public void announce(long version, String tag) {
         InvalidationMessage change = new InvalidationMessage(version, tag);
         tellObservers(change);
-        remote.publish(channel, change.write());
+        if (!remote.publish(channel, change.write())) {
+            remote.sendLater(
+                    new InvalidationCommand(change, slots.stamp(tag), channel, Optional.empty()));
+        }
     }
 
     /**
@@ -135,12 +148,25 @@ public class CacheRegistry {
         return Optional.ofNullable(caches.get(name));
     }
 
-    /**
-     * The pub/sub channel on which the instances of this service tell each other about
-     * invalidations.
-     */
-    String channel() {
-        return channel;
+    /** Invalidates entries in this process only, for a change that every instance is told of. */
+    public void invalidateLocally(long version, String tag) {
+        apply(new InvalidationMessage(version, tag));
+    }
+
+    @Override
+    public void heard(String announcement) {
+        InvalidationMessage.read(announcement).ifPresent(this::apply);
+    }
+
+    @Override
+    public void missed() {
+        forgetLocally();
+        remote.repeatLatest();
+    }
+
+    @Override
+    public void everySecond() {
+        remote.sendUnsent();
     }
 
     RedisKeys slots() {

@@ -6,19 +6,28 @@ import com.rechain.dao.platform.cache.local.HotKeys;
 import com.rechain.dao.platform.cache.local.LocalTier;
 import com.rechain.dao.platform.cache.local.TagInvalidationTimes;
 import com.rechain.dao.platform.cache.redis.SharedTier;
+import com.rechain.dao.platform.cache.spec.BatchLoader;
 import com.rechain.dao.platform.cache.spec.CacheEntry;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Tags;
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.platform.time.Micros;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cache as its {@link CacheSpec} declares it: first in this process, then in Redis. Each entry
@@ -41,13 +50,14 @@ public final class TieredCache<K, V> {
             CacheSpec<K, V> spec,
             Optional<SharedTier<K, V>> shared,
             TagInvalidationTimes stamps,
+            LongSupplier completeSince,
             Clock clock,
             MeterRegistry metrics) {
         this.spec = spec;
         this.shared = shared;
         this.stamps = stamps;
         this.clock = clock;
-        local = new LocalTier<>(spec, stamps);
+        local = new LocalTier<>(spec, stamps, completeSince);
         meters = new CacheMeters(metrics, spec.name(), local, spec.maximumBytes());
     }
 
@@ -71,6 +81,7 @@ public final class TieredCache<K, V> {
             }
             return held;
         }
+        MemoryFirst.leaveEventLoop();
         try {
             return fetch(key, freshness);
         } finally {
@@ -92,6 +103,78 @@ public final class TieredCache<K, V> {
         hot.read(key);
         meters.hit(startedAt);
         return held.find();
+    }
+
+    /**
+     * The values of several keys, in their order. Those that this process lacks are loaded
+     * together, and not shared through Redis.
+     *
+     * @param isUsable whether an entry is good enough for this reader
+     */
+    public Map<K, V> getAll(
+            Collection<K> keys,
+            long freshness,
+            Predicate<CacheEntry<V>> isUsable,
+            BatchLoader<K, V> loader) {
+        long startedAt = System.nanoTime();
+        Map<K, @Nullable V> found = new LinkedHashMap<>();
+        List<K> missing = new ArrayList<>();
+        for (K key : keys) {
+            CacheEntry<V> held = local.find(key);
+            boolean isHit = held != null && held.isNewerThan(freshness) && isUsable.test(held);
+            found.put(key, held != null && isHit ? held.value() : null);
+            if (!isHit) {
+                missing.add(key);
+            }
+        }
+        if (missing.isEmpty()) {
+            meters.hit(startedAt);
+        } else {
+            MemoryFirst.leaveEventLoop();
+            found.putAll(loadAll(missing, freshness, loader));
+            meters.missed(startedAt);
+        }
+        Map<K, V> present = new LinkedHashMap<>();
+        found.forEach((key, value) -> {
+            if (value != null) {
+                present.put(key, value);
+            }
+        });
+        return present;
+    }
+
+    private Map<K, V> loadAll(List<K> keys, long freshness, BatchLoader<K, V> loader) {
+        long startedAt = System.nanoTime();
+        long epoch = local.epoch();
+        long changed =
+                stamps.recent(
+                        keys.stream().flatMap(key -> spec.tags().apply(key).stream()).toList());
+        Versioned<Map<K, V>> loaded =
+                orOld(
+                        () -> loader.load(keys, Math.max(freshness, changed)),
+                        () -> loader.load(keys, freshness));
+        meters.loaded(startedAt);
+        loaded.value()
+                .forEach((key, value) ->
+                        local.keep(
+                                key,
+                                new CacheEntry<>(
+                                        loaded.version(),
+                                        value,
+                                        spec.values().bytes().applyAsInt(value)),
+                                epoch));
+        return loaded.value();
+    }
+
+    /** Keeps a value in this process that the caller has without a load. */
+    public void keep(K key, Versioned<V> known) {
+        local.keep(
+                key,
+                new CacheEntry<>(
+                        known.version(),
+                        known.value(),
+                        spec.values().bytes().applyAsInt(known.value())),
+                local.epoch());
     }
 
     public CacheSpec<K, V> spec() {
@@ -162,15 +245,21 @@ public final class TieredCache<K, V> {
 
     private CacheEntry<V> fetch(K key, long freshness) {
         long required = Math.max(freshness, stamps.recent(spec.tags().apply(key)));
+        return orOld(
+                () -> loading.fetch(key, required, () -> load(key, required)),
+                () -> fromSource(key, freshness));
+    }
+
+    private <T> T orOld(Supplier<T> latest, Supplier<T> old) {
         try {
-            return loading.fetch(key, required, () -> load(key, required));
+            return latest.get();
         } catch (ProblemException e) {
             if (!spec.oldWithoutPrimary() || !isUnavailable(e)) {
                 throw e;
             }
             // The latest value is not available now. One that includes all that this reader has
             // seen will do, but it is not cached.
-            return fromSource(key, freshness);
+            return old.get();
         }
     }
 

@@ -135,14 +135,15 @@ public class EventDispatcher {
 
     private void apply(Event event, EventHandler handler) {
         boolean applied =
-                QuarkusTransaction.requiringNew()
-                        .call(() -> {
-                            boolean first = inbox.firstSeen(consumer, event);
-                            if (first) {
-                                handler.handle(event);
-                            }
-                            return first;
-                        });
+                handler.handleAlone(event)
+                        || QuarkusTransaction.requiringNew()
+                                .call(() -> {
+                                    boolean first = inbox.firstSeen(consumer, event);
+                                    if (first) {
+                                        handler.handle(event);
+                                    }
+                                    return first;
+                                });
         metrics.counter(
                         "dao.events.consumed",
                         "type",

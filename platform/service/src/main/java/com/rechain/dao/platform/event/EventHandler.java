@@ -8,6 +8,16 @@ public interface EventHandler {
     Set<String> types();
 
     /**
+     * Applies an event that needs no transaction: its effect is at most one statement, which can be
+     * repeated. It is not recorded in the inbox.
+     *
+     * @return false, without any effect, if the event needs {@link #handle}
+     */
+    default boolean handleAlone(Event event) {
+        return false;
+    }
+
+    /**
      * Applies {@code event} in the current transaction.
      *
      * @throws PoisonEventException if its payload can never be applied

@@ -21,6 +21,8 @@ public final class Unavailability {
                     // The connection pool.
                     "cquisition timeout",
                     "onnection is closed",
+                    // The pool, if a connection is found dead when its transaction begins.
+                    "association of connection to existing transaction",
                     // Connector/J, if the connection was lost in the middle of a batch.
                     "No operations allowed after",
                     // MySQL, if a reason was given for the offline mode.

@@ -22,9 +22,12 @@ public class PrimaryFirstReads {
     private final Primary primary;
     private final ReplicaReads replica;
     private final Freshness freshness;
+    private final PrimaryTime time;
     private final AtomicLong nextTry = new AtomicLong(System.nanoTime());
 
-    PrimaryFirstReads(Primary primary, ReplicaReads replica, Freshness freshness) {
+    PrimaryFirstReads(
+            Primary primary, ReplicaReads replica, Freshness freshness, PrimaryTime time) {
+        this.time = time;
         this.primary = primary;
         this.replica = replica;
         this.freshness = freshness;
@@ -48,12 +51,12 @@ public class PrimaryFirstReads {
         return read(
                 () -> required,
                 connection ->
-                        new Versioned<>(PrimaryTime.micros(connection), query.apply(connection)),
+                        new Versioned<>(time.earliestAfter(required), query.apply(connection)),
                 query);
     }
 
     /**
-     * @param required only needed for the replica; finding it out takes a call to Redis
+     * @param required only needed for the replica; finding it out may take a call to Redis
      */
     private <T> Versioned<T> read(
             LongSupplier required,

@@ -2,7 +2,7 @@ package com.rechain.dao.platform.replica;
 
 import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.platform.failure.Unavailability;
-import com.rechain.dao.platform.paging.Page;
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.replica.freshness.Freshness;
@@ -17,9 +17,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs reads on the replica if it includes everything that the caller has written or seen,
@@ -37,6 +34,7 @@ public class ReplicaReads {
     private final Freshness freshness;
     private final MeterRegistry metrics;
     private final long maxLagMicros;
+    private final PrimaryTime time;
 
     ReplicaReads(
             AgroalDataSource primary,
@@ -44,7 +42,9 @@ public class ReplicaReads {
             HeartbeatMonitor monitor,
             Freshness freshness,
             ReplicaConfig config,
-            MeterRegistry metrics) {
+            MeterRegistry metrics,
+            PrimaryTime time) {
+        this.time = time;
         this.primary = primary;
         this.replica = replica;
         this.monitor = monitor;
@@ -66,32 +66,22 @@ public class ReplicaReads {
      *     reached
      */
     public <T> Versioned<T> read(long required, SqlFunction<Connection, T> query) {
+        MemoryFirst.leaveEventLoop();
         ReplicaState state = monitor.state();
-        if (state.serves(required, maxLagMicros)) {
+        if (state.serves(required, maxLagMicros) && !freshness.isUncertain()) {
             try {
-                Versioned<T> found = onReplica(state, query);
-                if (!isNothing(found.value()) || !freshness.isUncertain()) {
-                    return found;
-                }
+                return onReplica(state, query);
             } catch (SQLException e) {
                 rethrowUnlessAway(e);
                 monitor.reportFailure();
             }
         }
         try {
-            return onPrimary(query);
+            return onPrimary(required, query);
         } catch (SQLException e) {
             rethrowUnlessAway(e);
             return withoutPrimary(required, query, e);
         }
-    }
-
-    /** An empty result. If the caller has just written the data, it would look lost. */
-    private static boolean isNothing(@Nullable Object value) {
-        return value == null
-                || (value instanceof Optional<?> found && found.isEmpty())
-                || (value instanceof Collection<?> rows && rows.isEmpty())
-                || (value instanceof Page<?> page && page.items().isEmpty());
     }
 
     private <T> Versioned<T> onReplica(ReplicaState state, SqlFunction<Connection, T> query)
@@ -103,9 +93,11 @@ public class ReplicaReads {
         }
     }
 
-    private <T> Versioned<T> onPrimary(SqlFunction<Connection, T> query) throws SQLException {
+    private <T> Versioned<T> onPrimary(long required, SqlFunction<Connection, T> query)
+            throws SQLException {
+        long now = time.earliestAfter(required);
         try (Connection connection = primary.getConnection()) {
-            long now = PrimaryTime.micros(connection);
+
             T value = query.apply(connection);
             count("primary");
             return new Versioned<>(now, value);

@@ -24,7 +24,10 @@ public final class ResponseCache<K> {
 
     /** The response for {@code key}; empty if it does not exist or is not public. */
     public Optional<PreparedResponse> find(K key) {
-        long required = freshness.required();
+        return freshness.fromCache(required -> find(key, required));
+    }
+
+    private Optional<PreparedResponse> find(K key, long required) {
         Optional<PreparedResponse> answer = cache.get(key, required).find();
         if (answer.isPresent() && !clock.instant().isBefore(answer.get().validUntil())) {
             // By asking for something newer than the change of state we make the cache load again.

@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.sql;
 
+import com.rechain.dao.platform.memory.MemoryFirst;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,6 +23,7 @@ public class Primary {
      * @throws IllegalStateException if a statement fails; the cause is the {@link SQLException}
      */
     public <T> T call(SqlFunction<Connection, T> work) {
+        MemoryFirst.leaveEventLoop();
         try (Connection connection = dataSource.getConnection()) {
             return work.apply(connection);
         } catch (SQLException e) {

@@ -9,10 +9,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +68,14 @@ public final class Sql {
     /** All rows, in the order of the database. */
     public <T> List<T> list(Connection connection, SqlFunction<ResultSet, T> form)
             throws SQLException {
-        try (PreparedStatement statement = prepare(connection);
-                ResultSet row = statement.executeQuery()) {
+        try (PreparedStatement statement = prepare(connection)) {
+            return read(statement.executeQuery(), form);
+        }
+    }
+
+    private static <T> List<T> read(ResultSet result, SqlFunction<ResultSet, T> form)
+            throws SQLException {
+        try (ResultSet row = result) {
             List<T> rows = new ArrayList<>();
             while (row.next()) {
                 rows.add(form.apply(row));
@@ -89,6 +98,59 @@ public final class Sql {
         try (PreparedStatement statement = prepare(connection)) {
             return statement.executeUpdate();
         }
+    }
+
+    /**
+     * Sends statements in one round trip. The first that fails ends them. The connection must allow
+     * that ({@code allowMultiQueries}).
+     *
+     * @return the number of rows that each affected
+     */
+    public static int[] updateAll(Connection connection, List<Sql> statements) throws SQLException {
+        int[] affected = new int[statements.size()];
+        try (PreparedStatement all = joined(statements, ";\n").prepare(connection)) {
+            all.execute();
+            for (int i = 0; i < affected.length; i++, all.getMoreResults()) {
+                affected[i] = all.getUpdateCount();
+            }
+        }
+        return affected;
+    }
+
+    /** Like {@link #list}, in the round trip of {@code before}, which finds no rows. */
+    public <T> List<T> listAfter(Sql before, Connection connection, SqlFunction<ResultSet, T> form)
+            throws SQLException {
+        try (PreparedStatement both = joined(List.of(before, this), ";\n").prepare(connection)) {
+            both.execute();
+            both.getMoreResults();
+            return read(both.getResultSet(), form);
+        }
+    }
+
+    /** The parts one after the other, with {@code separator} between them. */
+    public static Sql joined(List<Sql> parts, String separator) {
+        Sql all = Sql.of("");
+        for (int i = 0; i < parts.size(); i++) {
+            all.add(i == 0 ? "" : separator).add(parts.get(i));
+        }
+        return all;
+    }
+
+    /** Adds the rows of an {@code INSERT}, each with the values that {@code columns} gives. */
+    public <T> Sql rows(Collection<T> rows, Function<T, List<@Nullable Object>> columns) {
+        String separator = "";
+        for (T row : rows) {
+            List<@Nullable Object> values = columns.apply(row);
+            text.append(separator).append(marks(values.size()));
+            parameters.addAll(values);
+            separator = ", ";
+        }
+        return this;
+    }
+
+    /** The values of one of the {@link #rows}. */
+    public static List<@Nullable Object> row(@Nullable Object... values) {
+        return Arrays.asList(values);
     }
 
     /** {@code count} question marks in parentheses, for an {@code IN} list. */

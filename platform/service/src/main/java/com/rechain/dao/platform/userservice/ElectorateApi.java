@@ -87,7 +87,8 @@ public interface ElectorateApi {
             List<Entry> entries,
             @Nullable UUID next,
             @Nullable Integer weightDecimals,
-            @Nullable String weightUnit) {}
+            @Nullable String weightUnit,
+            @Nullable Boolean hasDelegations) {}
 
     /** A voter with the own weight as a decimal string. */
     @JsonIgnoreProperties(ignoreUnknown = true)

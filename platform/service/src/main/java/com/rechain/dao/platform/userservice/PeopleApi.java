@@ -85,9 +85,11 @@ public interface PeopleApi {
      *
      * @param invitationId a personal invitation that the person has accepted; the space is listed
      *     once for each
+     * @param role null if an older release of user-service answers
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record JoinedSpace(UUID spaceId, Instant joinedAt, @Nullable UUID invitationId) {}
+    record JoinedSpace(
+            UUID spaceId, Instant joinedAt, @Nullable UUID invitationId, @Nullable String role) {}
 
     /** The active accounts. */
     @JsonIgnoreProperties(ignoreUnknown = true)

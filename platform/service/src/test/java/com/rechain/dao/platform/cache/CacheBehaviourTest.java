@@ -101,6 +101,7 @@ class CacheBehaviourTest {
                         .build(),
                 Optional.empty(),
                 stamps,
+                () -> Long.MAX_VALUE,
                 Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
                 new SimpleMeterRegistry(Map.of("simple.mode", "step")::get, new MockClock()));
     }

@@ -3,10 +3,12 @@ package com.rechain.dao.platform.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import com.rechain.dao.platform.announce.Announcements;
 import com.rechain.dao.platform.cache.redis.RedisKeys;
 import com.rechain.dao.platform.cache.redis.RedisStore;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Codec;
+import com.rechain.dao.platform.redis.BestEffortRedis;
 import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.platform.time.Micros;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -73,9 +75,7 @@ final class CachedThing implements AutoCloseable {
 
     /** The cache components of one process. */
     record Caches(
-            CacheRegistry registry,
-            TieredCache<String, byte[]> cache,
-            InvalidationListener listener) {
+            CacheRegistry registry, TieredCache<String, byte[]> cache, Announcements listener) {
         void invalidate(String tag, long version) {
             registry.invalidate(version, List.of(tag));
         }
@@ -98,14 +98,22 @@ final class CachedThing implements AutoCloseable {
 
     /** Starts another instance. */
     Caches instance(RedisStore tier) {
+        Announcements listener =
+                new Announcements(
+                        redis,
+                        new BestEffortRedis(
+                                redis, new SimpleMeterRegistry(), Duration.ofSeconds(2)),
+                        Clock.systemUTC(),
+                        new SimpleMeterRegistry(),
+                        "trial-service");
         CacheRegistry registry =
                 new CacheRegistry(
                         tier,
+                        listener,
                         new SimpleMeterRegistry(),
                         Clock.fixed(Micros.toInstant(NOW), ZoneOffset.UTC),
                         "trial-service");
         TieredCache<String, byte[]> cache = registry.create(spec());
-        InvalidationListener listener = new InvalidationListener(redis, registry, tier);
         listener.start(new StartupEvent());
         instances.add(new Caches(registry, cache, listener));
         return instances.getLast();

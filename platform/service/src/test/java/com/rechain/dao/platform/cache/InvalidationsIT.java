@@ -14,6 +14,7 @@ import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -24,11 +25,12 @@ class InvalidationsIT {
     private static final List<String> TAGS = List.of("note:1");
 
     @Inject Invalidations invalidations;
+    @Inject CacheRegistry caches;
     @Inject AgroalDataSource primary;
     @Inject ConnectionLog connections;
 
     @Test
-    void theConnectionIsReturnedBeforeTheTimeIsRead() {
+    void theTimeOfAnInvalidationTakesNoConnection() {
         List<String> moves =
                 connections.during(() ->
                         QuarkusTransaction.requiringNew()
@@ -36,36 +38,24 @@ class InvalidationsIT {
                                     change();
                                     invalidations.afterCommit(TAGS);
                                 }));
-
-        assertThat(moves).containsExactly("takes", "gives back", "takes", "gives back");
-    }
-
-    @Test
-    void theOrderOfChangeAndCallDoesNotMatter() {
-        List<String> moves =
-                connections.during(() ->
-                        QuarkusTransaction.requiringNew()
-                                .run(() -> {
-                                    invalidations.afterCommit(TAGS);
-                                    change();
-                                }));
-
-        assertThat(moves).containsExactly("takes", "gives back", "takes", "gives back");
-    }
-
-    @Test
-    void aRollbackInvalidatesNothing() {
-        List<String> moves =
-                connections.during(() -> {
-                    QuarkusTransaction.begin();
-                    change();
-                    invalidations.afterCommit(TAGS);
-                    QuarkusTransaction.setRollbackOnly();
-                    invalidations.afterCommit(TAGS);
-                    QuarkusTransaction.rollback();
-                });
 
         assertThat(moves).containsExactly("takes", "gives back");
+    }
+
+    @Test
+    void onlyACommitInvalidates() {
+        List<String> heard = new CopyOnWriteArrayList<>();
+        caches.observe((tag, _) -> heard.add(tag));
+
+        QuarkusTransaction.begin();
+        invalidations.afterCommit(List.of("note:undone"));
+        QuarkusTransaction.setRollbackOnly();
+        invalidations.afterCommit(List.of("note:undone"));
+        QuarkusTransaction.rollback();
+        QuarkusTransaction.requiringNew()
+                .run(() -> invalidations.afterCommit(List.of("note:done")));
+
+        assertThat(heard).contains("note:done").doesNotContain("note:undone");
     }
 
     @Test

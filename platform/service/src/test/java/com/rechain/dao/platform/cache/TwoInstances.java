@@ -3,6 +3,7 @@ package com.rechain.dao.platform.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import com.rechain.dao.platform.announce.Announcements;
 import com.rechain.dao.platform.cache.redis.RedisStore;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Codec;
@@ -34,9 +35,7 @@ final class TwoInstances implements AutoCloseable {
 
     /** The cache components of one process. */
     record Instance(
-            CacheRegistry registry,
-            TieredCache<String, byte[]> cache,
-            InvalidationListener listener) {
+            CacheRegistry registry, TieredCache<String, byte[]> cache, Announcements listener) {
         long read(String key) {
             return Long.parseLong(new String(cache.get(key, 0).find().orElseThrow(), UTF_8));
         }
@@ -66,8 +65,17 @@ final class TwoInstances implements AutoCloseable {
     }
 
     private Instance instance(Redis redis, RedisStore remote) {
+        Announcements listener =
+                new Announcements(
+                        redis,
+                        new BestEffortRedis(
+                                redis, new SimpleMeterRegistry(), Duration.ofSeconds(2)),
+                        Clock.systemUTC(),
+                        new SimpleMeterRegistry(),
+                        "trial-service");
         CacheRegistry registry =
-                new CacheRegistry(remote, new SimpleMeterRegistry(), clock, "trial-service");
+                new CacheRegistry(
+                        remote, listener, new SimpleMeterRegistry(), clock, "trial-service");
         TieredCache<String, byte[]> cache =
                 registry.create(
                         CacheSpec.<String, byte[]>named("two")
@@ -78,7 +86,6 @@ final class TwoInstances implements AutoCloseable {
                                 .taggedBy(name -> List.of("thing:" + name, "things"))
                                 .loadedBy((_, _) -> load())
                                 .build());
-        InvalidationListener listener = new InvalidationListener(redis, registry, remote);
         listener.start(new StartupEvent());
         return new Instance(registry, cache, listener);
     }

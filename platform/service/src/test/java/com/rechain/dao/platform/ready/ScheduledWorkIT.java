@@ -58,8 +58,8 @@ class ScheduledWorkIT {
             await().atMost(LIMIT).until(() -> !scheduler.isRunning());
             int runs = FailingTask.RUNS.get();
             await().atMost(LIMIT).until(() -> FailingTask.RUNS.get() > runs);
-            // Its knowledge of the replica gets too old to rely on.
-            await().atMost(LIMIT).until(() -> !monitor.state().reachable());
+            // The first reader after the pause may use the replica.
+            await().atMost(LIMIT).until(() -> monitor.state().reachable());
             given().get("/internal/v1/sessions/ended");
             assertThat(activity.isQuiet()).isTrue();
 

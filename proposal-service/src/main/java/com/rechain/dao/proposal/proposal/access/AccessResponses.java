@@ -12,6 +12,20 @@ public final class AccessResponses {
     private AccessResponses() {}
 
     /**
+     * Like the other method, for a published proposal in a space with this access.
+     *
+     * @param action is told whether everyone may see the proposal
+     */
+    public static Response whenVisible(
+            SpaceAccess access, UUID id, Function<Boolean, Response> action) {
+        return switch (access) {
+            case OPEN, MEMBERS -> action.apply(access == SpaceAccess.OPEN);
+            case HIDDEN -> ProblemResponses.of(AccessOutcome.notFound(id));
+            case UNKNOWN -> ProblemResponses.of(ProposalProblem.membershipUnknown());
+        };
+    }
+
+    /**
      * The response of {@code action} if the caller may see the proposal {@code id}; else a 404, or
      * a 503 if this cannot be checked now.
      */

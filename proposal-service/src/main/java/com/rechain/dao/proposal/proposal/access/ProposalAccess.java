@@ -1,5 +1,6 @@
 package com.rechain.dao.proposal.proposal.access;
 
+import com.rechain.dao.platform.member.Memberships;
 import com.rechain.dao.platform.space.Membership;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.userservice.UserServiceClient;
@@ -17,16 +18,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides who may see a proposal. Only its author sees a draft. Only members see the proposals of a
- * private space. It asks user-service for the membership each time. If user-service gives no clear
- * response, the user may not see them.
+ * private space. If the membership cannot be checked, the user may not see them.
  */
 @ApplicationScoped
 public class ProposalAccess {
     private final SpaceDirectory spaces;
     private final UserServiceClient users;
     private final Primary primary;
+    private final Memberships members;
 
-    ProposalAccess(SpaceDirectory spaces, UserServiceClient users, Primary primary) {
+    ProposalAccess(
+            SpaceDirectory spaces, UserServiceClient users, Primary primary, Memberships members) {
+        this.members = members;
         this.spaces = spaces;
         this.users = users;
         this.primary = primary;
@@ -49,10 +52,7 @@ public class ProposalAccess {
     public SpaceAccess ofSpace(UUID spaceId, @Nullable UUID viewer) {
         return ofSpaceWith(
                 spaceId,
-                () ->
-                        viewer == null
-                                ? new Membership.NotMember()
-                                : users.exactMembership(spaceId, viewer));
+                () -> viewer == null ? new Membership.NotMember() : members.exact(spaceId, viewer));
     }
 
     /**

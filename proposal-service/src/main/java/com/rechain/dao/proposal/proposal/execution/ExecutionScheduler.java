@@ -1,6 +1,8 @@
 package com.rechain.dao.proposal.proposal.execution;
 
 import com.rechain.dao.platform.failure.RetryLog;
+import com.rechain.dao.platform.ready.DueWork;
+import com.rechain.dao.proposal.proposal.ProposalRepository;
 import com.rechain.dao.proposal.proposal.execution.ExecutionService.Claim;
 import com.rechain.dao.proposal.proposal.execution.ExecutionService.DueProposals;
 import com.rechain.dao.proposal.proposal.execution.attempt.LeasedAction;
@@ -11,6 +13,7 @@ import jakarta.enterprise.event.Observes;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /** Checks every second, in every instance, for actions that are due, and carries them out. */
@@ -20,9 +23,11 @@ public class ExecutionScheduler {
 
     private final ExecutionService executions;
     private final ActionRunner runner;
+    private final BooleanSupplier isDue;
     private volatile boolean stopping;
 
-    ExecutionScheduler(ExecutionService executions, ActionRunner runner) {
+    ExecutionScheduler(ExecutionService executions, ActionRunner runner, DueWork work) {
+        isDue = work.watch("executions", ProposalRepository::anyDueExecution);
         this.executions = executions;
         this.runner = runner;
     }
@@ -36,7 +41,8 @@ public class ExecutionScheduler {
             every = "${dao.proposal.scheduler.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
-        while (!stopping && runDue() > 0) {
+        boolean due = isDue.getAsBoolean();
+        while (due && !stopping && runDue() > 0) {
             // Repeat until nothing is due.
         }
     }

@@ -2,18 +2,22 @@ package com.rechain.dao.proposal.proposal.words;
 
 import com.rechain.dao.platform.file.FileReferences;
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.ready.DueWork;
+import com.rechain.dao.platform.sql.Sql;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
 /** Stores the words of each proposal for the full-text index. */
 @ApplicationScoped
 public class WordIndex {
     private static final int BATCH = 50;
     private static final String STORE = "UPDATE proposal SET words = :words WHERE id = :id";
+    private static final String ANY_MISSING = "SELECT 1 FROM proposal p WHERE p.words IS NULL";
     private static final String LOCK_MISSING =
             """
             SELECT p.id, p.title, p.body FROM proposal p WHERE p.words IS NULL
@@ -21,9 +25,16 @@ public class WordIndex {
             """;
 
     private final EntityManager entities;
+    private final BooleanSupplier isDue;
 
-    WordIndex(EntityManager entities) {
+    WordIndex(EntityManager entities, DueWork work) {
+        isDue = work.watch("words", _ -> List.of(Sql.of(ANY_MISSING)));
         this.entities = entities;
+    }
+
+    /** The words of a proposal as they are stored. */
+    public static String of(String title, String body) {
+        return SearchWords.forIndex(title, FileReferences.removedFrom(body));
     }
 
     /** Stores the words of a proposal in the present transaction. */
@@ -38,7 +49,7 @@ public class WordIndex {
             delayed = "10s",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void catchUp() {
-        int stored = BATCH;
+        int stored = isDue.getAsBoolean() ? BATCH : 0;
         while (stored == BATCH) {
             stored = QuarkusTransaction.requiringNew().call(this::storeMissing);
         }
@@ -59,8 +70,7 @@ public class WordIndex {
     private void store(byte[] id, String title, String body) {
         entities.createNativeQuery(STORE)
                 .setParameter("id", id)
-                .setParameter(
-                        "words", SearchWords.forIndex(title, FileReferences.removedFrom(body)))
+                .setParameter("words", of(title, body))
                 .executeUpdate();
     }
 }

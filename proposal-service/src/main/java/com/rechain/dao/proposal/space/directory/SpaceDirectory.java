@@ -8,6 +8,7 @@ import com.rechain.dao.platform.cache.TieredCache;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Codec;
 import com.rechain.dao.platform.cache.spec.Tags;
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.platform.space.SpaceLookup;
@@ -57,6 +58,7 @@ public class SpaceDirectory {
                                         "its slug, name, visibility and whether it is closed",
                                         new Codec<>(this::write, this::read))
                                 .living(config.cache().ttl())
+                                .keptUnderLease()
                                 .absentFor(ABSENT_FOR)
                                 .upTo(config.cache().maximumBytes())
                                 .taggedBy(id -> List.of(tag(id)))
@@ -81,6 +83,7 @@ public class SpaceDirectory {
     }
 
     private DirectoryLookup ask(UUID id) {
+        MemoryFirst.leaveEventLoop();
         return switch (users.spaceWithoutBulkhead(id)) {
             case SpaceLookup.Known space -> store(space);
             case SpaceLookup.NoSuchSpace _ -> new DirectoryLookup.NoSuchSpace();

@@ -1,10 +1,10 @@
 package com.rechain.dao.proposal.space.permission;
 
+import com.rechain.dao.platform.member.Memberships;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.space.Membership;
 import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.userservice.UserServiceClient;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.space.DirectoryLookup;
 import com.rechain.dao.proposal.space.SpaceReference;
@@ -14,18 +14,15 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * Decides who may act in a space. It asks user-service each time. If user-service does not respond,
- * the user may not act.
- */
+/** Decides who may act in a space. If the membership cannot be checked, the user may not act. */
 @ApplicationScoped
 public class SpacePermissions {
 
-    private final UserServiceClient users;
     private final SpaceDirectory spaces;
+    private final Memberships members;
 
-    SpacePermissions(UserServiceClient users, SpaceDirectory spaces) {
-        this.users = users;
+    SpacePermissions(SpaceDirectory spaces, Memberships members) {
+        this.members = members;
         this.spaces = spaces;
     }
 
@@ -34,7 +31,7 @@ public class SpacePermissions {
      * stored in this service.
      */
     public PermissionOutcome admit(UUID spaceId, UUID userId, SpaceRole least) {
-        return admit(spaceId, users.exactMembership(spaceId, userId), least);
+        return admit(spaceId, members.exact(spaceId, userId), least);
     }
 
     /** The same for a {@code membership} that is already known. */

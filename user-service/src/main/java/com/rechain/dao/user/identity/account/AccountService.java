@@ -1,11 +1,13 @@
 package com.rechain.dao.user.identity.account;
 
+import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.response.EntityTag;
 import com.rechain.dao.user.identity.account.CloseOutcome.Blocked;
 import com.rechain.dao.user.identity.account.CloseOutcome.Closed;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.account.lookup.PublicAccountView;
 import com.rechain.dao.user.shared.picture.UsedPictures;
 import com.rechain.dao.user.shared.text.Handle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
@@ -29,13 +31,16 @@ public class AccountService {
     private final UsedPictures pictures;
     private final Outbox outbox;
     private final Clock clock;
+    private final Invalidations invalidations;
 
     AccountService(
             AccountRepository accounts,
             @All List<AccountClosingStep> closingSteps,
             UsedPictures pictures,
             Outbox outbox,
-            Clock clock) {
+            Clock clock,
+            Invalidations invalidations) {
+        this.invalidations = invalidations;
         this.accounts = accounts;
         this.closingSteps = closingSteps;
         this.pictures = pictures;
@@ -248,5 +253,8 @@ public class AccountService {
 
     private void append(AccountView about, AccountEvent event) {
         outbox.append(event.type(), about.id(), event);
+        if (!(event instanceof AccountEvent.Registered)) {
+            invalidations.afterCommit(List.of(PublicAccountView.tag(about.id())));
+        }
     }
 }

@@ -1,28 +1,61 @@
 package com.rechain.dao.user.identity.people;
 
+import com.rechain.dao.platform.cache.CacheRegistry;
+import com.rechain.dao.platform.cache.TieredCache;
+import com.rechain.dao.platform.cache.spec.BatchLoader;
+import com.rechain.dao.platform.cache.spec.CacheSpec;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.replica.freshness.Freshness;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.PublicAccountView;
 import com.rechain.dao.user.shared.text.Handle;
+import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Reads from the replica what everyone may see of people. */
+@Startup
 @ApplicationScoped
 class PeopleReads {
     private static final String PEOPLE =
             "SELECT id, handle, display_name, avatar, status, created_at FROM account";
 
-    private final ReplicaReads reads;
+    private static final int BYTES = 300;
+    private static final long MAX_BYTES = 16L << 20;
 
-    PeopleReads(ReplicaReads reads) {
+    private final TieredCache<UUID, PublicAccountView> cache;
+    private final BatchLoader<UUID, PublicAccountView> loader = this::load;
+    private final ReplicaReads reads;
+    private final Freshness freshness;
+
+    PeopleReads(CacheRegistry caches, ReplicaReads reads, Freshness freshness) {
         this.reads = reads;
+        this.freshness = freshness;
+        cache =
+                caches.create(
+                        CacheSpec.<UUID, PublicAccountView>named("people")
+                                .keyedBy("an account's id", UUID::fromString)
+                                .holding("its handle, name and picture", BYTES)
+                                .living(Duration.ofSeconds(30))
+                                .keptUnderLease()
+                                .upTo(MAX_BYTES)
+                                .taggedBy(id -> List.of(PublicAccountView.tag(id)))
+                                .loadedBy(loader.single())
+                                .oldWithoutPrimary()
+                                .build());
     }
 
     /** The person with this handle. */
@@ -33,11 +66,24 @@ class PeopleReads {
 
     /** The people with these ids, by id. Ids that no account has are left out. */
     List<PublicAccountView> find(List<UUID> ids) {
-        Sql people =
-                Sql.of(PEOPLE)
-                        .where("id IN " + Sql.marks(ids.size()), ids.toArray())
-                        .add(" ORDER BY id");
-        return reads.read(c -> people.list(c, PeopleReads::view));
+        List<UUID> sorted =
+                ids.stream()
+                        .sorted(Comparator.comparing(Ids::toBytes, Arrays::compareUnsigned))
+                        .toList();
+        return List.copyOf(
+                freshness
+                        .fromCache(required -> cache.getAll(sorted, required, _ -> true, loader))
+                        .values());
+    }
+
+    private Versioned<Map<UUID, PublicAccountView>> load(List<UUID> ids, long required) {
+        Sql people = Sql.of(PEOPLE).where("id IN " + Sql.marks(ids.size()), ids.toArray());
+        return reads.read(
+                required,
+                c ->
+                        people.list(c, PeopleReads::view).stream()
+                                .collect(
+                                        Collectors.toMap(PublicAccountView::id, person -> person)));
     }
 
     private static PublicAccountView view(ResultSet row) throws SQLException {

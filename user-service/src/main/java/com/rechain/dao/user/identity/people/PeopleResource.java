@@ -1,10 +1,10 @@
 package com.rechain.dao.user.identity.people;
 
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.user.identity.account.lookup.PublicAccountView;
 import com.rechain.dao.user.shared.text.Handle;
-import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -26,11 +27,12 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/users")
 @Tag(name = "users")
 @Produces(MediaType.APPLICATION_JSON)
-@RunOnVirtualThread
 public class PeopleResource {
     private final PeopleReads reads;
+    private final MemoryFirst memory;
 
-    PeopleResource(PeopleReads reads) {
+    PeopleResource(PeopleReads reads, MemoryFirst memory) {
+        this.memory = memory;
         this.reads = reads;
     }
 
@@ -47,7 +49,7 @@ public class PeopleResource {
     @APIResponse(
             responseCode = "200",
             content = @Content(schema = @Schema(implementation = People.class)))
-    public Response find(
+    public CompletionStage<Response> find(
             @Parameter(description = "The whole handle, in any case", example = "ada")
                     @QueryParam("handle")
                     @Nullable String handle,
@@ -58,6 +60,10 @@ public class PeopleResource {
         if ((handle == null) == ids.isEmpty()) {
             throw malformed("handle", "one-of", "send either handle or id");
         }
+        return memory.answer(() -> found(handle, ids));
+    }
+
+    private Response found(@Nullable String handle, List<String> ids) {
         List<PublicAccountView> found =
                 handle == null
                         ? reads.find(ids.stream().map(PeopleResource::id).toList())

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.paging.Cursor;
 import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.security.session.EndedSessions;
+import com.rechain.dao.platform.sql.AfterCommit;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
@@ -20,9 +21,6 @@ import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.web.Client;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
-import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
 import java.time.Instant;
@@ -39,7 +37,6 @@ public class SessionService implements AccountClosingStep {
     private final AccountService accounts;
     private final RecentlyEndedSessions recentlyEnded;
     private final EndedSessions ended;
-    private final TransactionSynchronizationRegistry transactions;
     private final MailLinks links;
     private final SessionConfig config;
     private final SecurityLog log;
@@ -50,7 +47,6 @@ public class SessionService implements AccountClosingStep {
             AccountService accounts,
             RecentlyEndedSessions recentlyEnded,
             EndedSessions ended,
-            TransactionSynchronizationRegistry transactions,
             MailLinks links,
             SessionConfig config,
             SecurityLog log,
@@ -59,7 +55,6 @@ public class SessionService implements AccountClosingStep {
         this.accounts = accounts;
         this.recentlyEnded = recentlyEnded;
         this.ended = ended;
-        this.transactions = transactions;
         this.links = links;
         this.config = config;
         this.log = log;
@@ -213,28 +208,8 @@ public class SessionService implements AccountClosingStep {
 
     private void revoke(Session session, EndReason reason, Instant now) {
         session.revoke(reason, now);
-        transactions.registerInterposedSynchronization(new AfterCommit(session.id()));
+        // This process refuses its access tokens at once. Other processes poll for them.
+        AfterCommit.run(() -> ended.add(List.of(session.id()), recentlyEnded.keep()));
         log.sessionEnded(session.accountId(), session.id(), reason.name());
-    }
-
-    /**
-     * Makes this process refuse the session's access tokens at once. Other processes poll for them.
-     */
-    private final class AfterCommit implements Synchronization {
-        private final UUID sessionId;
-
-        private AfterCommit(UUID sessionId) {
-            this.sessionId = sessionId;
-        }
-
-        @Override
-        public void beforeCompletion() {}
-
-        @Override
-        public void afterCompletion(int status) {
-            if (status == Status.STATUS_COMMITTED) {
-                ended.add(List.of(sessionId), recentlyEnded.keep());
-            }
-        }
     }
 }

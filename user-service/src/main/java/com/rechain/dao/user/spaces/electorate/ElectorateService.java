@@ -9,12 +9,9 @@ import com.rechain.dao.user.spaces.electorate.ElectorateOutcome.Exported;
 import com.rechain.dao.user.spaces.electorate.ElectorateOutcome.NotYet;
 import com.rechain.dao.user.spaces.electorate.ElectorateOutcome.UnknownSpace;
 import com.rechain.dao.user.spaces.electorate.ElectorateView.Entry;
-import com.rechain.dao.user.spaces.space.SpaceService;
-import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.weight.Checkpoint;
 import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
-import com.rechain.dao.user.spaces.weight.WeightScaleRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.sql.ResultSet;
@@ -49,13 +46,18 @@ public class ElectorateService {
             ORDER BY c.account_id\
             """;
 
-    private final SpaceService spaces;
+    private static final String ABOUT =
+            """
+            SELECT scale.weight_decimals, scale.weight_unit, EXISTS (SELECT 1 FROM delegation_set d WHERE d.space_id = roster.space_id)
+            FROM roster LEFT JOIN weight_scale scale ON scale.space_id = roster.space_id AND scale.effective_at <= ?
+            WHERE roster.space_id = ? ORDER BY scale.effective_at DESC LIMIT 1\
+            """;
+
     private final WeightLedger ledger;
     private final Primary primary;
     private final Clock clock;
 
-    ElectorateService(SpaceService spaces, WeightLedger ledger, Primary primary, Clock clock) {
-        this.spaces = spaces;
+    ElectorateService(WeightLedger ledger, Primary primary, Clock clock) {
         this.ledger = ledger;
         this.primary = primary;
         this.clock = clock;
@@ -67,10 +69,9 @@ public class ElectorateService {
         if (!at.isBefore(now)) {
             return new NotYet(now);
         }
-        if (spaces.find(new SpaceKey.ById(spaceId)).isEmpty()) {
+        if (!ledger.settle(spaceId, at)) {
             return new UnknownSpace();
         }
-        ledger.settle(spaceId, at);
         return new Exported(page(spaceId, at, after == null ? Ids.BEFORE_ALL : after, limit));
     }
 
@@ -109,8 +110,22 @@ public class ElectorateService {
                                 .list(c, ElectorateService::entry));
         List<Entry> voters = scanned.stream().filter(entry -> !entry.weight().isZero()).toList();
         UUID next = scanned.size() < limit ? null : scanned.getLast().userId();
-        WeightScale scale = primary.call(c -> WeightScaleRows.at(c, spaceId, at));
-        return new ElectorateView(at, voters, next, scale.decimals(), scale.unit());
+        return primary.call(c ->
+                        Sql.of(ABOUT)
+                                .with(at, spaceId)
+                                .first(
+                                        c,
+                                        row -> {
+                                            WeightScale scale = WeightScale.read(row);
+                                            return new ElectorateView(
+                                                    at,
+                                                    voters,
+                                                    next,
+                                                    scale.decimals(),
+                                                    scale.unit(),
+                                                    row.getBoolean(3));
+                                        }))
+                .orElseThrow();
     }
 
     private static Entry entry(ResultSet row) throws SQLException {

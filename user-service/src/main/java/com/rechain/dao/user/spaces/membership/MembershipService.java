@@ -169,7 +169,6 @@ public class MembershipService {
     }
 
     /** The current role of an account in a space; empty if it is not a member. */
-    @Transactional
     public Optional<SpaceRole> role(UUID spaceId, UUID accountId) {
         return roster.role(spaceId, accountId);
     }

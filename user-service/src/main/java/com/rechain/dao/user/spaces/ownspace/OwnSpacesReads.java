@@ -1,19 +1,20 @@
 package com.rechain.dao.user.spaces.ownspace;
 
-import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.paging.Cursor;
 import com.rechain.dao.platform.paging.Page;
+import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.user.spaces.ownspace.SpaceOverview.OwnMembership;
 import com.rechain.dao.user.spaces.settings.SettingsReads;
-import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -33,19 +34,21 @@ class OwnSpacesReads {
             """
                     .formatted(WeightLedger.CURRENT_WEIGHT);
 
-    private static final String ONE =
+    private static final String MEMBERSHIP =
             """
-            SELECT s.*, m.role, m.joined_at, %s AS weight
-            FROM space s LEFT JOIN membership m ON m.space_id = s.id AND m.account_id = ? AND m.state = 'ACTIVE'
-            WHERE (s.visibility <> 'PRIVATE' OR m.role IS NOT NULL) AND \
+            SELECT m.role, m.joined_at, %s AS weight FROM membership m
+            WHERE m.space_id = ? AND m.account_id = ? AND m.state = 'ACTIVE'\
             """
                     .formatted(WeightLedger.CURRENT_WEIGHT);
 
-    private final ReplicaReads reads;
-    private final SettingsReads settings;
+    private static final String SPACE = "SELECT * FROM space WHERE id = ?";
+    private static final String ID = "SELECT id FROM space WHERE slug = ?";
 
-    OwnSpacesReads(ReplicaReads reads, SettingsReads settings) {
-        this.settings = settings;
+    private final ReplicaReads reads;
+    private final PrimaryFirstReads newest;
+
+    OwnSpacesReads(ReplicaReads reads, PrimaryFirstReads newest) {
+        this.newest = newest;
         this.reads = reads;
     }
 
@@ -60,31 +63,44 @@ class OwnSpacesReads {
         return Page.of(rows, limit, row -> Cursor.encode(row.space().id()));
     }
 
-    /** A space with what {@code viewer} is in it; empty if the viewer may not see it. */
-    Optional<SpaceOverview> overview(SpaceKey key, Optional<UUID> viewer) {
-        Sql one = Sql.of(ONE).with(viewer.orElse(Ids.BEFORE_ALL));
-        Optional<Sql> query =
-                switch (key) {
-                    case SpaceKey.ById(UUID id) -> Optional.of(one.add("s.id = ?", id));
-                    case SpaceKey.BySlug(String slug) -> Optional.of(one.add("s.slug = ?", slug));
-                    case SpaceKey.Invalid() -> Optional.empty();
-                };
-        return query.flatMap(sql -> reads.read(c -> sql.first(c, OwnSpacesReads::found)))
-                .map(found ->
-                        new SpaceOverview(
-                                found.space(),
-                                settings.latest(found.space().id()),
-                                found.membership()));
+    Versioned<Optional<UUID>> idOf(String slug, long required) {
+        return reads.read(required, c -> Sql.of(ID).with(slug).first(c, row -> Columns.id(row, 1)));
     }
 
-    private record Found(SpaceView space, @Nullable OwnMembership membership) {}
+    /** The overview of any space, also of a private one. */
+    Versioned<Optional<SpaceOverview>> withoutMembership(UUID id, long required) {
+        return reads.read(
+                required,
+                c -> {
+                    Optional<SpaceView> space = Sql.of(SPACE).with(id).first(c, SpaceReads::view);
+                    return space.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    new SpaceOverview(
+                                            space.get(), SettingsReads.latest(c, id), null));
+                });
+    }
 
-    private static Found found(ResultSet row) throws SQLException {
-        if (row.getString("role") == null) {
-            return new Found(SpaceReads.view(row), null);
-        }
-        OwnSpaceView own = view(row);
-        return new Found(own.space(), new OwnMembership(own.role(), own.weight(), own.joinedAt()));
+    Versioned<Optional<OwnMembership>> membership(UUID spaceId, UUID accountId, long required) {
+        return reads.read(required, c -> membership(c, spaceId, accountId));
+    }
+
+    /** From the primary, which has a removal at once. */
+    Optional<OwnMembership> currentMembership(UUID spaceId, UUID accountId) {
+        return newest.read(c -> membership(c, spaceId, accountId));
+    }
+
+    private static Optional<OwnMembership> membership(
+            Connection connection, UUID spaceId, UUID accountId) throws SQLException {
+        return Sql.of(MEMBERSHIP)
+                .with(spaceId, accountId)
+                .first(
+                        connection,
+                        row ->
+                                new OwnMembership(
+                                        SpaceRole.valueOf(row.getString("role")),
+                                        WeightLedger.weight(row),
+                                        Columns.instant(row, "joined_at")));
     }
 
     private static OwnSpaceView view(ResultSet row) throws SQLException {

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.ownspace;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.user.spaces.settings.SettingsView;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the pages of a space need to know of it and of their reader. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
+@JsonPropertyOrder({"space", "settings", "membership"})
 public record SpaceOverview(
         SpaceView space,
         SettingsView settings,

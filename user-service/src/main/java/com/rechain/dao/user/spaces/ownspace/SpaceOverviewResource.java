@@ -1,37 +1,47 @@
 package com.rechain.dao.user.spaces.ownspace;
 
 import com.rechain.dao.platform.auth.CurrentCaller;
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.response.ConditionalResponses;
+import com.rechain.dao.platform.response.PreparedResponse;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
-import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a space, its settings and the caller's membership in one HTTP response. */
 @Path("/api/v1/spaces/{idOrSlug}/overview")
 @Tag(name = "spaces")
 @Produces(MediaType.APPLICATION_JSON)
-@RunOnVirtualThread
 public class SpaceOverviewResource {
-    private final OwnSpacesReads reads;
     private final CurrentCaller caller;
+    private final SpaceOverviews overviews;
+    private final ConditionalResponses responses;
+    private final MemoryFirst memory;
 
-    SpaceOverviewResource(OwnSpacesReads reads, CurrentCaller caller) {
-        this.reads = reads;
+    SpaceOverviewResource(
+            CurrentCaller caller,
+            SpaceOverviews overviews,
+            ConditionalResponses responses,
+            MemoryFirst memory) {
+        this.memory = memory;
+        this.responses = responses;
+        this.overviews = overviews;
         this.caller = caller;
     }
 
@@ -42,22 +52,22 @@ public class SpaceOverviewResource {
     @APIResponse(
             responseCode = "200",
             content = @Content(schema = @Schema(implementation = SpaceOverview.class)))
+    @APIResponse(responseCode = "304", description = "Unchanged: If-None-Match has its ETag")
     @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
-    public Response overview(@PathParam("idOrSlug") String idOrSlug) {
-        return reads.overview(SpaceKey.parse(idOrSlug), caller.userId())
-                .map(this::ok)
-                .orElseGet(() -> ProblemResponses.of(NotFound.space()));
+    public CompletionStage<Response> overview(
+            @PathParam("idOrSlug") String idOrSlug,
+            @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
+        return memory.answer(() ->
+                overviews
+                        .find(SpaceKey.parse(idOrSlug), caller.userId())
+                        .map(overview -> ok(overview, ifNoneMatch).build())
+                        .orElseGet(() -> ProblemResponses.of(NotFound.space())));
     }
 
-    private Response ok(SpaceOverview overview) {
-        Response.ResponseBuilder ok = Response.ok(overview);
-        if (caller.userId().isPresent()) {
-            return ok.header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER).build();
-        }
-        return ok.header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE)
-                .header(
-                        ConditionalResponses.CACHE_TAG,
-                        String.join(",", PublicSpaceCache.sharedCacheTags(overview.space().id())))
-                .build();
+    private Response.ResponseBuilder ok(PreparedResponse overview, @Nullable String ifNoneMatch) {
+        return caller.userId().isPresent()
+                ? responses.personal(overview, ifNoneMatch)
+                : responses.shared(
+                        overview, ifNoneMatch, PublicSpaceCache.sharedCacheTags(overview.scope()));
     }
 }

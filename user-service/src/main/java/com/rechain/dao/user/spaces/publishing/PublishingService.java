@@ -8,6 +8,7 @@ import com.rechain.dao.user.spaces.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.limit.SpaceTerms;
 import com.rechain.dao.user.spaces.membership.MembershipService;
 import com.rechain.dao.user.spaces.publishing.PublishingFacts.RefusedChange;
+import com.rechain.dao.user.spaces.settings.ScaledSettings;
 import com.rechain.dao.user.spaces.settings.SettingsOutcome;
 import com.rechain.dao.user.spaces.settings.SettingsService;
 import com.rechain.dao.user.spaces.settings.SettingsView;
@@ -50,11 +51,17 @@ public class PublishingService {
         if (terms == null) {
             return Optional.empty();
         }
-        WeightScale scale = scale(spaceId);
-        Optional<PublishingFacts> facts =
-                settings.find(spaceId).map(present -> facts(present, terms, scale, question));
-        // The amounts in the settings must have the decimals that are sent with them.
-        return scale.equals(scale(spaceId)) ? facts : facts(spaceId, question);
+        ScaledSettings present = settings.current(spaceId);
+        PublishingFacts facts = facts(present.settings(), terms, present.scale(), question);
+        // Weights are read apart from the settings, and must have the decimals that are sent with
+        // them.
+        boolean hasWeights =
+                facts.weight() != null
+                        || facts.leastTotalWeight() != null
+                        || !question.changes().isEmpty();
+        return !hasWeights || present.scale().equals(scale(spaceId))
+                ? Optional.of(facts)
+                : facts(spaceId, question);
     }
 
     private WeightScale scale(UUID spaceId) {

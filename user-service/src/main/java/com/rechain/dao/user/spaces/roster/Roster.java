@@ -48,13 +48,11 @@ public class Roster {
     }
 
     /** The current or former membership of an account; empty if it never was a member. */
-    @Transactional
     public Optional<Membership> find(UUID spaceId, UUID accountId) {
         return memberships.find(spaceId, accountId);
     }
 
     /** The current role of an account; empty if it is not a member. */
-    @Transactional
     public Optional<SpaceRole> role(UUID spaceId, UUID accountId) {
         return find(spaceId, accountId).filter(Membership::isActive).map(Membership::role);
     }

@@ -28,6 +28,7 @@ public class RosterChanges {
     private final MailLinks links;
     private final RosterLog log;
     private final RosterListener listener;
+    private final MemberAnnouncer announcer;
 
     RosterChanges(
             MembershipRepository memberships,
@@ -36,7 +37,9 @@ public class RosterChanges {
             Outbox outbox,
             MailLinks links,
             RosterLog log,
-            RosterListener listener) {
+            RosterListener listener,
+            MemberAnnouncer announcer) {
+        this.announcer = announcer;
         this.memberships = memberships;
         this.ledger = ledger;
         this.primary = primary;
@@ -109,6 +112,7 @@ public class RosterChanges {
 
     /** Writes the row of a member, and ends what the old or the new row does not allow. */
     void store(@Nullable Membership before, Membership after, Instant now) {
+        announcer.changed(before, after);
         if (before == null) {
             memberships.insert(after, now);
         } else if (before.equals(after)) {

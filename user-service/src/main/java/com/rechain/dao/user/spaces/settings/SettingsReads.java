@@ -2,6 +2,8 @@ package com.rechain.dao.user.spaces.settings;
 
 import com.rechain.dao.platform.replica.ReplicaReads;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,11 @@ public class SettingsReads {
     /** The current settings. */
     public SettingsView latest(UUID spaceId) {
         return reads.read(c -> SettingsRows.latest(c, spaceId));
+    }
+
+    /** The current settings in the database of {@code connection}. */
+    public static SettingsView latest(Connection connection, UUID spaceId) throws SQLException {
+        return SettingsRows.latest(connection, spaceId);
     }
 
     /** The settings of {@code version}; the latest ones if it is null. */

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.settings;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.user.spaces.settings.content.CanonicalSettings;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -15,6 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class SettingsRows {
     private static final String LATEST =
             "SELECT * FROM space_settings WHERE space_id = ? ORDER BY version DESC LIMIT 1";
+    private static final String WITH_SCALE =
+            """
+            SELECT settings.*, space.weight_decimals, space.weight_unit
+            FROM space LEFT JOIN space_settings settings ON settings.space_id = space.id
+            WHERE space.id = ? ORDER BY settings.version DESC LIMIT 1\
+            """;
     private static final String FIND =
             "SELECT * FROM space_settings WHERE space_id = ? AND version = ?";
     private static final String INSERT =
@@ -31,6 +38,21 @@ final class SettingsRows {
                 .with(spaceId)
                 .first(connection, SettingsRows::view)
                 .orElseGet(() -> SettingsView.defaults(spaceId));
+    }
+
+    /** The current settings of a space that exists, with the scale of their amounts. */
+    static ScaledSettings withScale(Connection connection, UUID spaceId) throws SQLException {
+        return Sql.of(WITH_SCALE)
+                .with(spaceId)
+                .first(
+                        connection,
+                        row ->
+                                new ScaledSettings(
+                                        row.getString("content") == null
+                                                ? SettingsView.defaults(spaceId)
+                                                : view(row),
+                                        WeightScale.read(row)))
+                .orElseThrow();
     }
 
     /** The settings of one version. */

@@ -64,6 +64,11 @@ public class SettingsService {
         this.log = log;
     }
 
+    /** The current settings of a space that exists. */
+    public ScaledSettings current(UUID spaceId) {
+        return primary.call(c -> SettingsRows.withScale(c, spaceId));
+    }
+
     /** The current settings; empty if there is no such space. */
     @Transactional
     public Optional<SettingsView> find(UUID spaceId) {

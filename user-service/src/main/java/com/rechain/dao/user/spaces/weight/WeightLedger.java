@@ -37,7 +37,7 @@ public class WeightLedger {
     private static final String LOCK =
             "SELECT settled_through FROM roster WHERE space_id = ? FOR UPDATE";
     private static final String SETTLE =
-            "UPDATE roster SET settled_through = ? WHERE space_id = ? AND settled_through < ?";
+            "UPDATE roster SET settled_through = GREATEST(settled_through, CAST(? AS DATETIME(6))) WHERE space_id = ?";
     private static final String JOIN_WITHOUT_WEIGHT =
             "SELECT join_without_weight, weight_decimals, weight_unit FROM space WHERE id = ?";
     private static final String APPEND =
@@ -130,10 +130,11 @@ public class WeightLedger {
     /**
      * Waits for running changes, and makes sure that no later change takes effect at or before
      * {@code at}.
+     *
+     * @return false if there is no such space
      */
-    @Transactional
-    public void settle(UUID spaceId, Instant at) {
-        primary.call(connection -> settle(connection, spaceId, at));
+    public boolean settle(UUID spaceId, Instant at) {
+        return primary.call(connection -> settle(connection, spaceId, at)) == 1;
     }
 
     /** The last checkpoint at or before {@code at}; empty if there is none. */
@@ -170,7 +171,7 @@ public class WeightLedger {
     }
 
     private static int settle(Connection connection, UUID spaceId, Instant at) throws SQLException {
-        return Sql.of(SETTLE).with(at).with(spaceId).with(at).update(connection);
+        return Sql.of(SETTLE).with(at, spaceId).update(connection);
     }
 
     private static void insert(Connection connection, UUID spaceId, List<Checkpoint> checkpoints)

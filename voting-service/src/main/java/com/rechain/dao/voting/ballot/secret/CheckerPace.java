@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class CheckerPace {
     private static final int PAUSE_PER_WORK = 3;
     private static final Duration MAX_PAUSE = Duration.ofMillis(300);
-    private static final Duration LAST_MINUTE = Duration.ofMinutes(1);
+    static final Duration LAST_MINUTE = Duration.ofMinutes(1);
     private static final Duration HURRY = Duration.ofSeconds(2);
 
     private final AtomicBoolean sawOpenBallot = new AtomicBoolean();

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -24,8 +24,12 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 class ProofPool {
+    /** In the last minute of a vote, so many answers may wait. They take about 50 MB. */
+    private static final int LAST_MINUTE_BACKLOG = 60_000;
+
     private final ExecutorService threads;
-    private final Semaphore backlog;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final int backlog;
     private final Counter paused;
     private final CheckerPace pace = new CheckerPace(Ticker.systemTicker());
     private final Set<UUID> voters = ConcurrentHashMap.newKeySet();
@@ -39,24 +43,30 @@ class ProofPool {
         threads =
                 Executors.newFixedThreadPool(
                         checkers, Thread.ofPlatform().daemon().name("proof-checker-", 1).factory());
-        backlog = new Semaphore(checkers * config.backlog());
+        backlog = checkers * config.backlog();
         Gauge.builder("dao.secret.ballots.checking", voters, Set::size).register(metrics);
     }
 
-    /** Takes a place, if there is one. It must be given back by {@link #leave}. Never blocks. */
-    boolean enter(UUID voterId, int answers) {
+    /**
+     * Takes a place, if there is one. It must be given back by {@link #leave}. Never blocks.
+     *
+     * @param isLastChance whether the vote ends too soon to send the ballot again
+     */
+    boolean enter(UUID voterId, int answers, boolean isLastChance) {
         if (!voters.add(voterId)) {
             return false;
         }
-        boolean hasRoom = backlog.tryAcquire(answers);
+        boolean hasRoom =
+                waiting.addAndGet(answers)
+                        <= (isLastChance ? Math.max(backlog, LAST_MINUTE_BACKLOG) : backlog);
         if (!hasRoom) {
-            voters.remove(voterId);
+            leave(voterId, answers);
         }
         return hasRoom;
     }
 
     void leave(UUID voterId, int answers) {
-        backlog.release(answers);
+        waiting.addAndGet(-answers);
         voters.remove(voterId);
     }
 

@@ -11,6 +11,7 @@ import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.secret.SecretBallotRows;
+import com.rechain.dao.voting.writer.cast.BallotKey;
 import com.rechain.dao.voting.writer.cast.CastOutcome;
 import com.rechain.dao.voting.writer.cast.SubmittedBallot;
 import io.micrometer.core.instrument.Counter;
@@ -20,9 +21,11 @@ import io.quarkus.virtual.threads.VirtualThreads;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 
@@ -31,12 +34,14 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class SecretBallotCheck {
     private final FalseProofLimit falseProofs = new FalseProofLimit(Ticker.systemTicker());
+    private final Map<Sent, CompletableFuture<CheckOutcome>> running = new ConcurrentHashMap<>();
     private final ProofPool pool;
     private final Credentials credentials;
     private final Boxes boxes;
     private final PrimaryFirstReads reads;
     private final ExecutorService virtualThreads;
     private final MeterRegistry metrics;
+    private final LastBallots last;
 
     SecretBallotCheck(
             ProofPool pool,
@@ -44,7 +49,9 @@ public class SecretBallotCheck {
             Boxes boxes,
             PrimaryFirstReads reads,
             @VirtualThreads ExecutorService virtualThreads,
-            MeterRegistry metrics) {
+            MeterRegistry metrics,
+            LastBallots last) {
+        this.last = last;
         this.pool = pool;
         this.credentials = credentials;
         this.boxes = boxes;
@@ -59,11 +66,28 @@ public class SecretBallotCheck {
         pool.noteOpenBallot();
     }
 
-    /** Never blocks. */
+    private record Sent(BallotKey voter, String choice) {}
+
+    /**
+     * A ballot that is sent again while it waits gets the outcome of its first check. Never blocks.
+     */
     public CompletionStage<CheckOutcome> check(SubmittedBallot cast, String text) {
+        Sent sent = new Sent(cast.key(), cast.choice());
+        CompletableFuture<CheckOutcome> outcome =
+                running.computeIfAbsent(sent, _ -> begin(cast, text));
+        outcome.whenComplete((_, _) -> running.remove(sent, outcome));
+        return outcome.copy();
+    }
+
+    private CompletableFuture<CheckOutcome> begin(SubmittedBallot cast, String text) {
+        boolean isLastChance =
+                !cast.receivedAt()
+                        .plus(CheckerPace.LAST_MINUTE)
+                        .isBefore(cast.box().scheduledEnd());
         int answers = (int) SecretLimits.answers(cast.box().rules(), cast.box().choices().size());
         CompletableFuture<CheckOutcome> outcome =
-                falseProofs.admits(cast.voterId()) && pool.enter(cast.voterId(), answers)
+                falseProofs.admits(cast.voterId())
+                                && pool.enter(cast.voterId(), answers, isLastChance)
                         ? CompletableFuture.supplyAsync(() -> examine(cast, text), virtualThreads)
                                 .whenComplete((_, _) -> pool.leave(cast.voterId(), answers))
                         : CompletableFuture.completedFuture(new CheckOutcome.Busy());
@@ -100,7 +124,14 @@ public class SecretBallotCheck {
         Duration untilEnd = Duration.between(cast.receivedAt(), status.endsAt());
         return credentials
                 .publicOf(cast.box(), cast.voterId())
-                .map(own -> pool.run(untilEnd, () -> prove(election, cast.voterId(), own, text)))
+                .map(own ->
+                        last.whileChecking(
+                                proposalId,
+                                status.endsAt(),
+                                () ->
+                                        pool.run(
+                                                untilEnd,
+                                                () -> prove(election, cast.voterId(), own, text))))
                 .orElseGet(() -> new CheckOutcome.Refused(new CastOutcome.NotEligible()));
     }
 

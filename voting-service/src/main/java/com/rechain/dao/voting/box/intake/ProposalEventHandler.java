@@ -10,6 +10,7 @@ import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxCreation;
+import com.rechain.dao.voting.box.BoxPublished;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.proposal.ProposalCanceled;
 import com.rechain.dao.voting.proposal.ProposalPublished;
@@ -34,12 +35,15 @@ public class ProposalEventHandler implements EventHandler {
     private final Invalidations invalidations;
     private final EventPayloads payloads;
     private final Counter refused;
+    private final jakarta.enterprise.event.Event<BoxPublished> boxes;
 
     ProposalEventHandler(
             Primary primary,
             Invalidations invalidations,
             EventPayloads payloads,
-            MeterRegistry metrics) {
+            MeterRegistry metrics,
+            jakarta.enterprise.event.Event<BoxPublished> boxes) {
+        this.boxes = boxes;
         this.primary = primary;
         this.invalidations = invalidations;
         this.payloads = payloads;
@@ -57,6 +61,7 @@ public class ProposalEventHandler implements EventHandler {
             ProposalPublished published = payloads.read(event, ProposalPublished.class);
             Box box = box(published);
             primary.call(connection -> BoxCreation.store(connection, box, published));
+            boxes.fire(new BoxPublished(box, published.weightDecimals()));
         } else {
             UUID proposalId = payloads.read(event, ProposalCanceled.class).proposalId();
             primary.call(connection -> BoxCancellation.cancel(connection, proposalId));

@@ -1,17 +1,23 @@
 package com.rechain.dao.voting.electorate.freeze;
 
+import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.SqlFunction;
 import com.rechain.dao.platform.time.ExponentialBackoff;
+import com.rechain.dao.platform.userservice.ElectorateApi;
 import com.rechain.dao.platform.userservice.ElectorateApi.ElectoratePage;
 import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
+import com.rechain.dao.voting.box.BoxPublished;
 import com.rechain.dao.voting.box.BoxRows;
-import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.electorate.Voter;
+import com.rechain.dao.voting.electorate.VoterSpaceRows;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.secret.CredentialRows;
 import com.rechain.dao.voting.secret.ElectionSetup;
@@ -26,7 +32,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Freezes one electorate at a time: reads it from user-service, replaces the rows of an earlier
@@ -38,24 +47,30 @@ public class ElectorateFreezer {
     private static final Logger LOG = Logger.getLogger(ElectorateFreezer.class);
 
     private final Primary primary;
-    private final FlowResolver source;
+    private final ElectorateApi users;
+    private final Boxes boxes;
     private final Outbox outbox;
     private final ElectionSetup elections;
     private final ElectorateConfig config;
     private final ExponentialBackoff pause;
     private final MeterRegistry metrics;
     private final Clock clock;
+    private final Invalidations invalidations;
 
     ElectorateFreezer(
             Primary primary,
-            FlowResolver source,
+            @RestClient ElectorateApi users,
+            Boxes boxes,
             Outbox outbox,
             ElectionSetup elections,
             ElectorateConfig config,
             MeterRegistry metrics,
-            Clock clock) {
+            Clock clock,
+            Invalidations invalidations) {
+        this.invalidations = invalidations;
         this.primary = primary;
-        this.source = source;
+        this.users = users;
+        this.boxes = boxes;
         this.outbox = outbox;
         this.elections = elections;
         this.config = config;
@@ -64,26 +79,46 @@ public class ElectorateFreezer {
         this.clock = clock;
     }
 
-    /** Tries to freeze the electorate that has been due longest; returns false if none is due. */
-    public boolean freezeNext() {
-        Instant now = clock.instant();
-        Optional<Lease> lease =
-                primary.call(connection -> LeaseRows.due(connection, now)).stream()
-                        .map(due -> take(due, now))
-                        .flatMap(Optional::stream)
-                        .findFirst();
-        lease.ifPresent(this::attempt);
-        return lease.isPresent();
+    /**
+     * Tries to freeze the electorates that have been due longest; returns whether more may be due.
+     */
+    public boolean freezeSome() {
+        List<Lease> due = primary.call(connection -> LeaseRows.due(connection, clock.instant()));
+        for (Lease lease : due) {
+            if (take(lease)) {
+                attempt(lease);
+            }
+        }
+        return due.size() == LeaseRows.AT_ONCE;
     }
 
-    private Optional<Lease> take(UUID due, Instant now) {
-        return primary.transact(
-                connection -> LeaseRows.take(connection, due, now, now.plus(config.lease())));
+    /** Tries to freeze the electorate of a new box, unless that has been tried before. */
+    void freezeNew(BoxPublished published) {
+        Box box = published.box();
+        Lease lease =
+                new Lease(
+                        box.proposalId(),
+                        box.spaceId(),
+                        Ids.next(),
+                        box.startsAt(),
+                        1,
+                        published.weightDecimals());
+        if (take(lease)) {
+            boxes.keep(box);
+            attempt(lease);
+        }
+    }
+
+    private boolean take(Lease lease) {
+        Instant now = clock.instant();
+        return primary.call(
+                connection -> LeaseRows.take(connection, lease, now, now.plus(config.lease())));
     }
 
     private void attempt(Lease lease) {
         try {
             freeze(lease, box(lease));
+            invalidations.now(List.of(VoteChanges.tag(lease.proposalId())));
             count("frozen");
         } catch (LeaseLostException e) {
             LOG.warn(e.getMessage());
@@ -102,48 +137,46 @@ public class ElectorateFreezer {
     }
 
     private void freeze(Lease lease, Box box) {
+        LeasedWrites writes = new LeasedWrites(lease, primary, config, clock);
+        FlowResolver source = new FlowResolver(users, config);
         if (lease.attempts() > 1) {
-            clear(lease);
+            clear(lease, writes);
         }
-        VoteScale scale =
-                source.scale(
-                        lease,
-                        box,
-                        primary.call(c -> FrozenEntryRows.fixedDecimals(c, lease.proposalId()))
-                                .orElse(null));
+        VoteScale scale = source.scale(lease, box, lease.fixedDecimals());
         List<FrozenInvitee> invitees = source.invitees(lease, box, scale);
         BigInteger invited =
                 invitees.stream()
                         .map(FrozenInvitee::weight)
                         .reduce(BigInteger.ZERO, BigInteger::add);
-        FrozenFlows flows =
-                source.flows(lease, box, scale, invited, () -> writes(lease).transact(_ -> 0));
-        copy(lease, flows);
-        ElectorateTotals totals = copyEntries(lease, scale, flows);
+        FrozenFlows flows = source.flows(lease, box, scale, invited, writes::keepLease);
+        copy(lease, writes, flows);
+        ElectorateTotals totals =
+                copyEntries(lease, writes, after -> source.page(lease, scale, after), flows);
+        boolean listed = listVotersIfFew(lease, totals);
         invitees.forEach(totals::add);
-        writes(lease)
-                .inChunks(
-                        invitees,
-                        (connection, _, chunk) ->
-                                FrozenInviteeRows.insert(connection, lease.proposalId(), chunk));
+        writes.inChunks(
+                invitees,
+                (connection, _, chunk) ->
+                        FrozenInviteeRows.insert(connection, lease.proposalId(), chunk));
         Optional<BoxCancellation.Failure> failure =
                 box.rules().isSecret() ? whyNotSecret(box, totals) : Optional.empty();
         if (failure.isPresent()) {
             LOG.warnf(
                     "The secret vote on proposal %s is canceled before it opens: %s",
                     box.proposalId(), failure.get());
-            writes(lease)
-                    .transact(connection ->
-                            BoxCancellation.fail(connection, outbox, box, failure.get()));
+            writes.transact(
+                    connection -> BoxCancellation.fail(connection, outbox, box, failure.get()));
             return;
         }
         finish(
                 lease,
+                writes,
+                listed,
                 scale.scale(),
                 flows,
                 totals,
                 invitees.size(),
-                box.rules().isSecret() ? election(lease, box, totals) : _ -> 0);
+                box.rules().isSecret() ? election(writes, box, totals) : _ -> 0);
     }
 
     private Optional<BoxCancellation.Failure> whyNotSecret(Box box, ElectorateTotals totals) {
@@ -156,30 +189,30 @@ public class ElectorateFreezer {
     }
 
     /** Stores the credentials, and returns what stores the election. */
-    private SqlFunction<Connection, ?> election(Lease lease, Box box, ElectorateTotals totals) {
+    private SqlFunction<Connection, ?> election(
+            LeasedWrites writes, Box box, ElectorateTotals totals) {
         ElectionSetup.Prepared election = elections.prepare(box);
-        writes(lease)
-                .inChunks(
-                        totals.sortedIds(),
-                        (connection, _, chunk) ->
-                                CredentialRows.add(
-                                        connection, box.proposalId(), election.credentials(chunk)));
+        writes.inChunks(
+                totals.sortedIds(),
+                (connection, _, chunk) ->
+                        CredentialRows.add(
+                                connection, box.proposalId(), election.credentials(chunk)));
+        // The election has the hash of the credentials, so all of them must be made first.
+        writes.transact(_ -> 0);
         return election.complete(HexFormat.of().formatHex(totals.merkleRoot()));
     }
 
     private Box box(Lease lease) {
-        return primary.call(connection -> BoxRows.find(connection, lease.proposalId()))
+        return boxes.find(lease.proposalId())
                 .orElseThrow(() ->
                         new IllegalStateException("the proposal has an electorate but no box"));
     }
 
-    private void clear(Lease lease) {
+    private void clear(Lease lease, LeasedWrites writes) {
         int most = config.chunkSize();
         int deleted;
         do {
-            deleted =
-                    writes(lease)
-                            .transact(connection -> clear(connection, lease.proposalId(), most));
+            deleted = writes.transact(connection -> clear(connection, lease.proposalId(), most));
         } while (deleted == most);
     }
 
@@ -193,26 +226,44 @@ public class ElectorateFreezer {
         return Math.max(Math.max(entries, credentials), Math.max(flows, invitees));
     }
 
-    private void copy(Lease lease, FrozenFlows flows) {
-        writes(lease)
-                .inChunks(
-                        flows.all(),
-                        (connection, from, chunk) ->
-                                FrozenFlowRows.insert(connection, lease.proposalId(), from, chunk));
+    private static void copy(Lease lease, LeasedWrites writes, FrozenFlows flows) {
+        writes.inChunks(
+                flows.all(),
+                (connection, from, chunk) ->
+                        FrozenFlowRows.insert(connection, lease.proposalId(), from, chunk));
     }
 
-    private ElectorateTotals copyEntries(Lease lease, VoteScale scale, FrozenFlows flows) {
+    /**
+     * Those of a larger electorate are listed after it has opened. A row does no harm without an
+     * entry.
+     */
+    private boolean listVotersIfFew(Lease lease, ElectorateTotals totals) {
+        boolean few =
+                totals.voters() > 0
+                        && totals.voters() <= Math.min(config.chunkSize(), SecretLimits.VOTERS);
+        if (few) {
+            primary.call(connection ->
+                    VoterSpaceRows.add(connection, lease.spaceId(), totals.sortedIds()));
+        }
+        return few;
+    }
+
+    private static ElectorateTotals copyEntries(
+            Lease lease,
+            LeasedWrites writes,
+            Function<@Nullable UUID, ElectoratePage> pages,
+            FrozenFlows flows) {
         ElectorateTotals totals = new ElectorateTotals();
         UUID after = null;
         do {
-            ElectoratePage page = source.page(lease, scale, after);
+            writes.keepLease();
+            ElectoratePage page = pages.apply(after);
             List<Voter> voters = flows.voters(page, after);
             voters.forEach(totals::add);
-            writes(lease)
-                    .inChunks(
-                            voters,
-                            (connection, _, chunk) ->
-                                    FrozenEntryRows.insert(connection, lease.proposalId(), chunk));
+            writes.inChunks(
+                    voters,
+                    (connection, _, chunk) ->
+                            FrozenEntryRows.insert(connection, lease.proposalId(), chunk));
             after = page.next();
         } while (after != null);
         return totals;
@@ -220,23 +271,24 @@ public class ElectorateFreezer {
 
     private void finish(
             Lease lease,
+            LeasedWrites writes,
+            boolean votersListed,
             WeightScale scale,
             FrozenFlows flows,
             ElectorateTotals totals,
             int invitees,
             SqlFunction<Connection, ?> election) {
         Instant now = clock.instant();
-        writes(lease)
-                .transact(connection -> {
-                    FrozenEntryRows.ready(connection, lease.proposalId(), totals, scale, now);
+        writes.finish(
+                connection -> FrozenEntryRows.ready(connection, lease, totals, scale, now),
+                connection -> {
                     if (!flows.all().isEmpty()) {
                         FrozenFlowRows.markDelegated(connection, lease.proposalId());
                     }
                     if (invitees > 0) {
                         FrozenInviteeRows.mark(connection, lease.proposalId());
                     }
-                    if (!BoxRows.move(
-                            connection, lease.proposalId(), BoxState.WAITING, BoxState.OPEN)) {
+                    if (!BoxRows.begin(connection, lease.proposalId(), votersListed)) {
                         throw new LeaseLostException(lease.proposalId());
                     }
                     ElectorateReady ready = ready(lease, totals, scale, now);
@@ -259,10 +311,6 @@ public class ElectorateFreezer {
                 scale.unit(),
                 HexFormat.of().formatHex(totals.merkleRoot()),
                 now);
-    }
-
-    private LeasedWrites writes(Lease lease) {
-        return new LeasedWrites(lease, primary, config, clock);
     }
 
     private void count(String outcome) {

@@ -11,7 +11,6 @@ import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.tally.power.Policy;
 import com.rechain.dao.tally.power.Scope;
 import com.rechain.dao.voting.box.Box;
-import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,20 +19,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the delegations at the start of a vote into flows of weight. Delegations and weights
  * come from user-service. Only voters with a delegation are kept in memory, however large the
- * electorate is.
+ * electorate is. One resolver serves one attempt.
  */
-@ApplicationScoped
-class FlowResolver {
+final class FlowResolver {
     private final ElectorateApi users;
     private final ElectorateConfig config;
+    private @Nullable ElectoratePage first;
 
-    FlowResolver(@RestClient ElectorateApi users, ElectorateConfig config) {
+    FlowResolver(ElectorateApi users, ElectorateConfig config) {
         this.users = users;
         this.config = config;
     }
@@ -47,7 +45,8 @@ class FlowResolver {
      */
     FrozenFlows flows(
             Lease lease, Box box, VoteScale scale, BigInteger invited, Runnable keepLease) {
-        if (box.rules().delegation().depth() == 0) {
+        if (box.rules().delegation().depth() == 0
+                || Boolean.FALSE.equals(stored(lease, null).hasDelegations())) {
             return FrozenFlows.NONE;
         }
         Map<UUID, List<Delegation>> inForce =
@@ -118,16 +117,24 @@ class FlowResolver {
     VoteScale scale(Lease lease, Box box, @Nullable Integer fixed) {
         return box.rules().oneMemberOneVote()
                 ? VoteScale.ofOneVoteEach(fixed)
-                : VoteScale.of(
-                        fixed,
-                        users.electorate(lease.spaceId(), lease.takenAt().toString(), null, 1));
+                : VoteScale.of(fixed, stored(lease, null));
     }
 
     /** A page of voters with their own weights. */
     ElectoratePage page(Lease lease, VoteScale scale, @Nullable UUID after) {
-        return scale.convert(
+        return scale.convert(stored(lease, after));
+    }
+
+    /** The first page also tells the scale, and is asked for once. */
+    private ElectoratePage stored(Lease lease, @Nullable UUID after) {
+        if (after == null && first != null) {
+            return first;
+        }
+        ElectoratePage page =
                 users.electorate(
-                        lease.spaceId(), lease.takenAt().toString(), after, config.pageSize()));
+                        lease.spaceId(), lease.takenAt().toString(), after, config.pageSize());
+        first = after == null ? page : first;
+        return page;
     }
 
     private static Delegation delegation(Edge edge) {

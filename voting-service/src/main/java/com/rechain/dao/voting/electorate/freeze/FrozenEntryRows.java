@@ -1,7 +1,6 @@
 package com.rechain.dao.voting.electorate.freeze;
 
 import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.voting.electorate.Voter;
 import java.sql.Connection;
@@ -10,7 +9,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +18,9 @@ final class FrozenEntryRows {
             """
             UPDATE electorate SET state = 'READY', voters = ?, total_weight = ?, merkle_root = ?, ready_at = ?,
                 weight_decimals = ?, weight_unit = ?, lease_owner = NULL, lease_until = NULL
-            WHERE proposal_id = ? AND state = 'WAITING'\
+            WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
             """;
-    private static final String FIXED_DECIMALS =
-            "SELECT weight_decimals FROM electorate WHERE proposal_id = ? AND weight_decimals IS NOT NULL";
+
     private static final String CLEAR =
             "DELETE FROM electorate_entry WHERE proposal_id = ? ORDER BY voter_id LIMIT ?";
     private static final String INSERT =
@@ -33,12 +30,6 @@ final class FrozenEntryRows {
             """;
 
     private FrozenEntryRows() {}
-
-    /** The decimals of the amounts in the proposal; empty if it names none. */
-    static Optional<Integer> fixedDecimals(Connection connection, UUID proposalId)
-            throws SQLException {
-        return Sql.of(FIXED_DECIMALS).with(proposalId).first(connection, row -> row.getInt(1));
-    }
 
     /** Deletes up to {@code limit} entries; returns how many were deleted. */
     static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
@@ -65,9 +56,14 @@ final class FrozenEntryRows {
         }
     }
 
-    static void ready(
+    /**
+     * Ends the lease.
+     *
+     * @throws LeaseLostException if it is lost
+     */
+    static int ready(
             Connection connection,
-            UUID proposalId,
+            Lease lease,
             ElectorateTotals totals,
             WeightScale scale,
             Instant now)
@@ -79,10 +75,12 @@ final class FrozenEntryRows {
             Columns.set(ready, 4, now);
             ready.setInt(5, scale.decimals());
             ready.setString(6, scale.unit());
-            Columns.set(ready, 7, proposalId);
+            Columns.set(ready, 7, lease.proposalId());
+            Columns.set(ready, 8, lease.owner());
             if (ready.executeUpdate() != 1) {
-                throw new LeaseLostException(proposalId);
+                throw new LeaseLostException(lease.proposalId());
             }
+            return 1;
         }
     }
 

@@ -2,13 +2,12 @@ package com.rechain.dao.voting.electorate.freeze;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.sql.Columns;
+import com.rechain.dao.platform.sql.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 
 /** The SQL that takes, renews and gives back the lease of an electorate. */
@@ -16,20 +15,15 @@ final class LeaseRows {
     private static final String FREE =
             "state = 'WAITING' AND next_attempt_at < ? AND (lease_until IS NULL OR lease_until < ?)";
     // Several, because other instances may take the first ones.
+    static final int AT_ONCE = 8;
+
     private static final String DUE =
-            "SELECT proposal_id FROM electorate WHERE %s ORDER BY next_attempt_at LIMIT 8"
+            "SELECT proposal_id, space_id, taken_at, attempts, weight_decimals FROM electorate WHERE %s ORDER BY next_attempt_at LIMIT ?"
                     .formatted(FREE);
-    private static final String LOCK =
-            """
-            SELECT proposal_id, space_id, taken_at, attempts FROM electorate
-            WHERE proposal_id = ? AND %s FOR UPDATE SKIP LOCKED\
-            """
-                    .formatted(FREE);
+    private static final String ANY_DUE = "SELECT 1 FROM electorate WHERE %s".formatted(FREE);
     private static final String TAKE =
-            """
-            UPDATE electorate SET lease_owner = ?, lease_until = ?, attempts = attempts + 1
-            WHERE proposal_id = ?\
-            """;
+            "UPDATE electorate SET lease_owner = ?, lease_until = ?, attempts = attempts + 1 WHERE proposal_id = ? AND attempts = ? AND %s"
+                    .formatted(FREE);
     private static final String KEEP =
             """
             UPDATE electorate SET lease_until = ?
@@ -44,50 +38,42 @@ final class LeaseRows {
     private LeaseRows() {}
 
     /**
-     * Some electorates that are due and that no instance is freezing, longest due first. Their
+     * The leases that could be taken of some electorates that are due, longest due first. Their
      * instant is strictly past. Takes no locks, because they may be in several shards.
      */
-    static List<UUID> due(Connection connection, Instant now) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(DUE)) {
-            Columns.set(select, 1, now);
-            Columns.set(select, 2, now);
-            return Columns.ids(select);
-        }
-    }
-
-    /** Takes the lease of an electorate if it is still due and free. */
-    static Optional<Lease> take(Connection connection, UUID proposalId, Instant now, Instant until)
-            throws SQLException {
-        Optional<Lease> free = lock(connection, proposalId, now);
-        if (free.isPresent()) {
-            try (PreparedStatement take = connection.prepareStatement(TAKE)) {
-                Columns.set(take, 1, free.get().owner());
-                Columns.set(take, 2, until);
-                Columns.set(take, 3, proposalId);
-                take.executeUpdate();
-            }
-        }
-        return free;
-    }
-
-    private static Optional<Lease> lock(Connection connection, UUID proposalId, Instant now)
-            throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(LOCK)) {
-            Columns.set(select, 1, proposalId);
-            Columns.set(select, 2, now);
-            Columns.set(select, 3, now);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next()
-                        ? Optional.of(
+    static List<Lease> due(Connection connection, Instant now) throws SQLException {
+        return Sql.of(DUE)
+                .with(now, now, AT_ONCE)
+                .list(
+                        connection,
+                        row ->
                                 new Lease(
                                         Columns.id(row, 1),
                                         Columns.id(row, 2),
                                         Ids.next(),
                                         Columns.instant(row, 3),
-                                        row.getInt(4) + 1))
-                        : Optional.empty();
-            }
-        }
+                                        row.getInt(4) + 1,
+                                        Columns.integerOrNull(row, "weight_decimals")));
+    }
+
+    /** Finds a row if {@link #due} would. */
+    static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now, now));
+    }
+
+    /** Takes a lease; returns false if another instance was quicker. */
+    static boolean take(Connection connection, Lease lease, Instant now, Instant until)
+            throws SQLException {
+        return Sql.of(TAKE)
+                        .with(
+                                lease.owner(),
+                                until,
+                                lease.proposalId(),
+                                lease.attempts() - 1,
+                                now,
+                                now)
+                        .update(connection)
+                == 1;
     }
 
     /**

@@ -48,7 +48,12 @@ record VoteScale(WeightScale scale, boolean isOneVoteEach) {
                                         weight(entry.weight(), page.weightDecimals())))
                         .toList();
         return new ElectorateApi.ElectoratePage(
-                page.at(), entries, page.next(), scale.decimals(), scale.unit());
+                page.at(),
+                entries,
+                page.next(),
+                scale.decimals(),
+                scale.unit(),
+                page.hasDelegations());
     }
 
     ElectorateApi.Invitee convert(ElectorateApi.Invitee invitee) {

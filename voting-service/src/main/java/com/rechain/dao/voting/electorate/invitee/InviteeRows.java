@@ -18,8 +18,7 @@ import java.util.stream.Collectors;
 
 /** The SQL that finds the invitees of electorates and assigns them to accounts. */
 public final class InviteeRows {
-    private static final String ANY =
-            "SELECT proposal_id FROM box WHERE has_invitees = TRUE AND state = 'OPEN' LIMIT 1";
+
     private static final String BY_INVITATIONS =
             """
             SELECT box.proposal_id, box.space_id, invitee.invitee_id, invitee.voter_id
@@ -52,11 +51,6 @@ public final class InviteeRows {
     record Invitee(UUID proposalId, UUID spaceId, UUID id, boolean isClaimed) {}
 
     private record Locked(BigInteger weight, boolean isClaimed) {}
-
-    /** Whether any open vote has invitees. */
-    static boolean anyInOpenVotes(Connection connection) throws SQLException {
-        return Sql.of(ANY).first(connection, row -> Columns.id(row, 1)).isPresent();
-    }
 
     /** The invitees of open votes that stand for these accepted invitations. */
     static List<Invitee> byInvitations(

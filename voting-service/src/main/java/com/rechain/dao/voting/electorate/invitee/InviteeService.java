@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.electorate.invitee;
 
-import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.userservice.ElectorateApi;
@@ -10,7 +9,6 @@ import com.rechain.dao.platform.userservice.UserServiceClient;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.electorate.VoterSpaceRows;
 import com.rechain.dao.voting.electorate.invitee.InviteeRows.Invitee;
-import com.rechain.dao.voting.space.SpaceMembers;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.List;
@@ -29,7 +27,6 @@ public class InviteeService {
     private final ElectorateApi spaces;
     private final Primary primary;
     private final PrimaryFirstReads reads;
-    private final Invalidations invalidations;
     private final Clock clock;
 
     InviteeService(
@@ -37,24 +34,15 @@ public class InviteeService {
             @RestClient ElectorateApi spaces,
             Primary primary,
             PrimaryFirstReads reads,
-            Invalidations invalidations,
             Clock clock) {
         this.users = users;
         this.spaces = spaces;
         this.primary = primary;
         this.reads = reads;
-        this.invalidations = invalidations;
         this.clock = clock;
     }
 
-    /** Admits a person to all votes. Asks user-service only if an open vote has invitees. */
-    public InviteeOutcome admit(UUID userId) {
-        return reads.read(InviteeRows::anyInOpenVotes)
-                ? askAndAdmit(userId)
-                : InviteeOutcome.NOT_INVITED;
-    }
-
-    /** The same for a person who was not found in the electorate of {@code box}. */
+    /** Admits a person who was not found in the electorate of {@code box} to all votes. */
     public InviteeOutcome admit(UUID userId, Box box) {
         return box.rules().inviteesEligible() ? askAndAdmit(userId) : InviteeOutcome.NOT_INVITED;
     }
@@ -110,9 +98,6 @@ public class InviteeService {
         // First and by itself: the row is in another shard, and does no harm without an entry.
         primary.call(
                 connection -> VoterSpaceRows.add(connection, invitee.spaceId(), List.of(userId)));
-        if (primary.transact(connection -> InviteeRows.claim(connection, invitee, userId))) {
-            // The cache may still say that the person is not a member of a private space.
-            invalidations.now(List.of(SpaceMembers.tag(invitee.spaceId())));
-        }
+        primary.transact(connection -> InviteeRows.claim(connection, invitee, userId));
     }
 }

@@ -22,6 +22,9 @@ final class EntryPlacement {
      */
     static Optional<List<LogEntry>> place(
             Connection connection, long signed, List<LogEntry> entries) throws SQLException {
+        if (!entries.isEmpty() && isAdded(connection, signed, entries)) {
+            return Optional.of(entries);
+        }
         // Usually none: they are from a sequencer that stopped before it signed.
         List<LogEntry> unsigned =
                 new ArrayList<>(LogEntryRows.range(connection, signed, Long.MAX_VALUE));

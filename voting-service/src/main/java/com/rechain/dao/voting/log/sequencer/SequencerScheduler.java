@@ -1,15 +1,19 @@
 package com.rechain.dao.voting.log.sequencer;
 
+import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.event.outbox.OutboxConfig;
 import com.rechain.dao.platform.failure.RetryLog;
+import com.rechain.dao.platform.ready.DueWork;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.voting.log.LogResource;
 import com.rechain.dao.voting.log.LogSigner;
+import com.rechain.dao.voting.log.store.LogQueueRows;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Clock;
@@ -18,36 +22,55 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
-/** Runs the sequencer of this instance, more often than Quarkus' scheduler can. */
+/**
+ * Runs the sequencer of this instance, when entries wait. While ballots are announced, that is more
+ * often than Quarkus' scheduler can.
+ */
 @ApplicationScoped
 public class SequencerScheduler {
     private static final Logger LOG = Logger.getLogger(SequencerScheduler.class);
     private static final long PAUSE_MILLIS = 400;
 
+    /** The kind of tag under which ballots are announced. */
+    private static final String VOTE_TAG = "vote";
+
+    /** Without entries, a step only looks after the checkpoint and its key. */
+    private static final long IDLE_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
+
     private final Primary primary;
-    private final Scheduler scheduler;
+
     private final Invalidations invalidations;
     private final Sequencer sequencer;
+    private final BooleanSupplier isDue;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("log-sequencer").factory());
-    private Sequencer.Step last = Sequencer.Step.IDLE;
+    private final AtomicBoolean wanted = new AtomicBoolean();
+    private volatile long steppedAt = System.nanoTime() - IDLE_PAUSE_NANOS;
     private boolean hasNewOrigin;
 
     SequencerScheduler(
             @ConfigProperty(name = "dao.public-url") String publicUrl,
             Primary primary,
-            Scheduler scheduler,
+            CacheRegistry caches,
             LogSigner signer,
             Invalidations invalidations,
             OutboxConfig outbox,
             MeterRegistry metrics,
-            Clock clock) {
+            Clock clock,
+            DueWork work) {
+        isDue = work.watch("log", _ -> List.of(LogQueueRows.any()));
         this.primary = primary;
-        this.scheduler = scheduler;
+        caches.observe((tag, _) -> {
+            if (Tags.kind(tag).equals(VOTE_TAG)) {
+                wanted.set(true);
+            }
+        });
         this.invalidations = invalidations;
         Origins origins = new Origins(publicUrl, signer, () -> hasNewOrigin = true);
         sequencer = new Sequencer(origins, signer, outbox.relays());
@@ -69,13 +92,24 @@ public class SequencerScheduler {
         timer.shutdown();
     }
 
+    @Scheduled(
+            identity = "look for entries of the public log",
+            every = "1s",
+            concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void look() {
+        if (isDue.getAsBoolean() || System.nanoTime() - steppedAt >= IDLE_PAUSE_NANOS) {
+            wanted.set(true);
+        }
+    }
+
     private void tick() {
         try {
-            // Scheduled work waits for the tables, and rests while the instance is not used.
-            if (last != Sequencer.Step.IDLE || scheduler.isRunning()) {
-                do {
-                    last = primary.call(sequencer::step);
-                } while (last == Sequencer.Step.BEHIND && !timer.isShutdown());
+            if (wanted.getAndSet(false)) {
+                while (primary.call(sequencer::step) == Sequencer.Step.BEHIND
+                        && !timer.isShutdown()) {
+                    // Repeat until the queue is empty.
+                }
+                steppedAt = System.nanoTime();
             }
             if (hasNewOrigin) {
                 invalidations.now(List.of(LogResource.TILES));

@@ -22,6 +22,8 @@ public final class LogQueueRows {
     private static final String ADD = "INSERT INTO log_queue (lane, id, entries) VALUES (?, ?, ?)";
     private static final String OLDEST =
             "SELECT lane, id, queued_at, entries FROM log_queue ORDER BY sequence LIMIT ?";
+    private static final String ANY =
+            "SELECT 1 FROM log_queue WHERE queued_at < CURRENT_TIMESTAMP(6) - INTERVAL 1 SECOND";
     private static final String DELETE = "DELETE FROM log_queue WHERE lane IN ";
 
     private LogQueueRows() {}
@@ -31,13 +33,25 @@ public final class LogQueueRows {
 
     /** Queues entries in the transaction of {@code connection}. They must be of one shard. */
     public static void add(Connection connection, List<LogEntry> entries) throws SQLException {
+        adding(entries).update(connection);
+    }
+
+    /**
+     * Finds a row if an entry has waited for a second. The next step of its vote often comes
+     * sooner.
+     */
+    public static Sql any() {
+        return Sql.of(ANY);
+    }
+
+    /** The statement of {@link #add}. */
+    public static Sql adding(List<LogEntry> entries) {
         ByteBuffer bytes = ByteBuffer.allocate(entries.size() * (ID_LENGTH + HASH_LENGTH));
         for (LogEntry entry : entries) {
             bytes.put(Ids.toBytes(entry.proposalId())).put(HexFormat.of().parseHex(entry.hash()));
         }
-        Sql.of(ADD)
-                .with(ShardSlot.of(entries.getFirst().proposalId()), Ids.next(), bytes.array())
-                .update(connection);
+        return Sql.of(ADD)
+                .with(ShardSlot.of(entries.getFirst().proposalId()), Ids.next(), bytes.array());
     }
 
     /** The oldest rows. Of one proposal, a row comes after all that were committed before it. */

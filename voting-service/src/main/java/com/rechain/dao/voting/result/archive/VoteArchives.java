@@ -3,9 +3,9 @@ package com.rechain.dao.voting.result.archive;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.platform.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.record.ArchiveFile;
@@ -38,12 +38,15 @@ public class VoteArchives {
     private final ReplicaReads reads;
     private final LogReads log;
     private final ProposalServiceApi proposals;
+    private final PrimaryTime time;
 
     VoteArchives(
             PrimaryFirstReads newest,
             ReplicaReads reads,
             LogReads log,
-            @RestClient ProposalServiceApi proposals) {
+            @RestClient ProposalServiceApi proposals,
+            PrimaryTime time) {
+        this.time = time;
         this.newest = newest;
         this.reads = reads;
         this.log = log;
@@ -92,13 +95,14 @@ public class VoteArchives {
     private Optional<Content> prepareNow(Subject result, long since) {
         UUID proposalId = result.proposalId();
         LogHead head = log.head();
-        Versioned<Long> needed =
-                newest.read(0, connection -> sizeWith(connection, proposalId, result.last()));
+        long needed =
+                newest.read(0, connection -> sizeWith(connection, proposalId, result.last()))
+                        .value();
         // The cosigned checkpoint proves more, if it is late enough.
         return Optional.ofNullable(head.witnessed())
-                .filter(cosigned -> cosigned.size() >= Math.max(since, needed.value()))
+                .filter(cosigned -> cosigned.size() >= Math.max(since, needed))
                 .or(head::newest)
-                .filter(signed -> signed.size() >= needed.value())
+                .filter(signed -> signed.size() >= needed)
                 .map(signed ->
                         new Content(
                                 result.box(),
@@ -106,7 +110,7 @@ public class VoteArchives {
                                 result.document(),
                                 signed,
                                 since,
-                                needed.version()));
+                                time.latest()));
     }
 
     /** The size from which on the log has a record; 0 for one from before the log. */

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.result.secret;
 
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.ready.DueWork;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -40,6 +42,7 @@ public class SecretCloser {
     private final Invalidations invalidations;
     private final Clock clock;
     private final Counter failures;
+    private final BooleanSupplier isDue;
 
     SecretCloser(
             Primary primary,
@@ -48,7 +51,9 @@ public class SecretCloser {
             Outbox outbox,
             Invalidations invalidations,
             Clock clock,
-            MeterRegistry metrics) {
+            MeterRegistry metrics,
+            DueWork work) {
+        isDue = work.watch("secret votes", SecretElectionRows::anyDue);
         this.primary = primary;
         this.boxes = boxes;
         this.totals = totals;
@@ -63,6 +68,13 @@ public class SecretCloser {
             identity = "decrypt the secret votes that have ended",
             every = "${dao.closing.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void tick() {
+        if (isDue.getAsBoolean()) {
+            advanceDue();
+        }
+    }
+
+    /** Takes the next step of each vote that is due. */
     public void advanceDue() {
         for (UUID proposalId :
                 primary.call(connection -> SecretElectionRows.due(connection, clock.instant()))) {

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.writer.queue;
 
+import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.platform.sql.ShardSlot;
 import com.rechain.dao.platform.telemetry.TraceStep;
 import com.rechain.dao.platform.telemetry.Tracing;
@@ -38,7 +39,8 @@ public class BallotWriter {
             BallotWriterConfig config,
             WriterMetrics metrics,
             Tracing tracing,
-            Clock clock) {
+            Clock clock,
+            PrimaryTime time) {
         this.config = config;
         this.metrics = metrics;
         this.tracing = tracing;
@@ -52,6 +54,7 @@ public class BallotWriter {
                                         new VoteTransaction(
                                                 primary,
                                                 clock,
+                                                time,
                                                 (firstShard + number) % config.counterShards()),
                                         metrics,
                                         config))

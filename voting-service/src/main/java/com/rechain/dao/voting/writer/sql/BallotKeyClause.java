@@ -40,22 +40,26 @@ final class BallotKeyClause {
 
     /** Binds all parameters of {@link #where}. */
     static void bind(PreparedStatement select, Collection<BallotKey> keys) throws SQLException {
-        int index = 1;
+        List<UUID> values = values(keys);
+        for (int i = 0; i < values.size(); i++) {
+            Columns.set(select, i + 1, values.get(i));
+        }
+    }
+
+    /** The parameters of {@link #where}, in their order. */
+    static List<UUID> values(Collection<BallotKey> keys) {
         List<UUID> proposals =
                 keys.stream().map(BallotKey::proposalId).distinct().sorted().toList();
-        if (proposals.size() > 1) {
-            for (UUID id : proposals) {
-                Columns.set(select, index++, id);
-            }
-        }
+        List<UUID> values = new ArrayList<>(proposals.size() > 1 ? proposals : List.of());
         UUID proposal = null;
         for (BallotKey key : keys.stream().sorted().toList()) {
             if (!key.proposalId().equals(proposal)) {
                 proposal = key.proposalId();
-                Columns.set(select, index++, proposal);
+                values.add(proposal);
             }
-            Columns.set(select, index++, key.voterId());
+            values.add(key.voterId());
         }
+        return values;
     }
 
     /** The key in a row's first two columns. */

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -39,21 +38,20 @@ import org.jspecify.annotations.Nullable;
 final class BatchLockRows {
     // The lock on the electorate entry also keeps ballots of one voter in sequence over all
     // instances.
+    // A locking read sees the latest rows, also after it has waited for an entry.
     private static final String ENTRIES =
             """
-            SELECT proposal_id, voter_id, own_weight + received_weight - overridden_weight
-            FROM electorate_entry FORCE INDEX (PRIMARY) WHERE %s
-            ORDER BY proposal_id, voter_id FOR UPDATE\
+            SELECT entry.proposal_id, entry.voter_id, entry.own_weight + entry.received_weight - entry.overridden_weight,
+                ballot.revision, ballot.choice, LOWER(HEX(ballot.reason_hash)), ballot.weight, revision.cast_at, revision.receipt,
+                LOWER(HEX(used.request_hash)), used.body
+            FROM electorate_entry entry FORCE INDEX (PRIMARY)
+            LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
+            LEFT JOIN ballot_revision revision
+                ON revision.proposal_id = entry.proposal_id AND revision.voter_id = entry.voter_id AND revision.revision = ballot.revision
+            LEFT JOIN idempotency_key used ON used.scope_id = entry.proposal_id AND used.caller_id = entry.voter_id AND used.request_key = ?
+            WHERE %s ORDER BY entry.proposal_id, entry.voter_id FOR UPDATE\
             """;
-    private static final String CURRENT =
-            """
-            SELECT ballot.proposal_id, ballot.voter_id, ballot.revision, ballot.choice, HEX(ballot.reason_hash),
-                ballot.weight, revision.cast_at, revision.receipt
-            FROM ballot FORCE INDEX (PRIMARY)
-            JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
-                AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
-            WHERE %s\
-            """;
+
     private static final String KEYS =
             """
             SELECT scope_id, caller_id, request_key, LOWER(HEX(request_hash)), body FROM idempotency_key
@@ -64,6 +62,7 @@ final class BatchLockRows {
 
     private BatchLockRows() {}
 
+    /** Begins the transaction. */
     static BatchFacts read(Connection connection, List<SubmittedBallot> casts) throws SQLException {
         SortedSet<BallotKey> keys = new TreeSet<>();
         SortedSet<UUID> proposals = new TreeSet<>();
@@ -72,77 +71,80 @@ final class BatchLockRows {
             proposals.add(cast.box().proposalId());
         }
         Map<UUID, BoxStatus> boxes =
-                casts.stream().anyMatch(VoteEndMover::mayMoveTheEnd)
-                        ? BoxRows.lock(connection, proposals)
-                        : BoxRows.lockShared(connection, proposals);
+                BoxRows.beginAndLock(
+                        connection,
+                        proposals,
+                        casts.stream().anyMatch(VoteEndMover::mayMoveTheEnd));
         List<BallotKey> delegated =
                 keys.stream().filter(key -> isDelegated(boxes.get(key.proposalId()))).toList();
         Map<BallotKey, List<FlowKey.LiveFlow>> liveFlows = LiveFlows.through(connection, delegated);
         liveFlows.values().forEach(flows -> flows.forEach(flow -> keys.add(flow.target())));
-        Map<BallotKey, BigInteger> weights = lockEntries(connection, keys);
+        List<KeyedRequest> requests =
+                casts.stream().map(SubmittedBallot::request).filter(Objects::nonNull).toList();
+        Entries entries =
+                lockEntries(
+                        connection, keys, requests.size() == 1 ? requests.getFirst().key() : "");
         if (!liveFlows.isEmpty()) {
             liveFlows = LiveFlows.through(connection, liveFlows.keySet());
         }
-        Map<BallotKey, CurrentBallot> current =
-                weights.isEmpty() ? Map.of() : current(connection, weights.keySet());
-        return new BatchFacts(boxes, weights, current, usedKeys(connection, casts), liveFlows);
+        return new BatchFacts(
+                boxes,
+                entries.weights(),
+                entries.current(),
+                requests.size() > 1 ? usedKeys(connection, requests) : entries.used(),
+                liveFlows);
     }
+
+    /** The locked entries, with their ballots and the uses of one idempotency key. */
+    record Entries(
+            Map<BallotKey, BigInteger> weights,
+            Map<BallotKey, CurrentBallot> current,
+            Map<KeyedRequest.Slot, UsedKey> used) {}
 
     private static boolean isDelegated(@Nullable BoxStatus box) {
         return box != null && box.delegated();
     }
 
-    static Map<BallotKey, BigInteger> lockEntries(Connection connection, Collection<BallotKey> keys)
+    /**
+     * @param requestKey an idempotency key that is looked up for each voter; empty for none
+     */
+    static Entries lockEntries(Connection connection, Collection<BallotKey> keys, String requestKey)
             throws SQLException {
-        Map<BallotKey, BigInteger> weights = new HashMap<>();
-        try (PreparedStatement select =
-                connection.prepareStatement(
-                        ENTRIES.formatted(
-                                BallotKeyClause.where("electorate_entry", "voter_id", keys)))) {
-            BallotKeyClause.bind(select, keys);
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    weights.put(BallotKeyClause.key(row), Columns.number(row, 3));
-                }
-            }
-        }
-        return weights;
+        Entries found = new Entries(new HashMap<>(), new HashMap<>(), new HashMap<>());
+        Sql.of(ENTRIES.formatted(BallotKeyClause.where("entry", "voter_id", keys)))
+                .with(requestKey)
+                .with(BallotKeyClause.values(keys).toArray())
+                .list(connection, row -> add(row, requestKey, found));
+        return found;
     }
 
-    private static Map<BallotKey, CurrentBallot> current(
-            Connection connection, Collection<BallotKey> keys) throws SQLException {
-        Map<BallotKey, CurrentBallot> ballots = new HashMap<>();
-        try (PreparedStatement select =
-                connection.prepareStatement(
-                        CURRENT.formatted(BallotKeyClause.where("ballot", "voter_id", keys)))) {
-            BallotKeyClause.bind(select, keys);
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    ballots.put(BallotKeyClause.key(row), currentBallot(row));
-                }
-            }
+    private static BallotKey add(ResultSet row, String requestKey, Entries found)
+            throws SQLException {
+        BallotKey key = BallotKeyClause.key(row);
+        found.weights().put(key, Columns.number(row, 3));
+        if (row.getInt(4) > 0) {
+            found.current()
+                    .put(
+                            key,
+                            new CurrentBallot(
+                                    row.getInt(4),
+                                    row.getString(5),
+                                    row.getString(6),
+                                    Columns.number(row, 7),
+                                    Columns.instant(row, 8),
+                                    row.getString(9)));
         }
-        return ballots;
-    }
-
-    private static CurrentBallot currentBallot(ResultSet row) throws SQLException {
-        String reasonHash = row.getString(5);
-        return new CurrentBallot(
-                row.getInt(3),
-                row.getString(4),
-                reasonHash == null ? null : reasonHash.toLowerCase(Locale.ROOT),
-                Columns.number(row, 6),
-                Columns.instant(row, 7),
-                row.getString(8));
+        if (row.getString(10) != null) {
+            found.used()
+                    .put(
+                            new KeyedRequest.Slot(key.proposalId(), key.voterId(), requestKey),
+                            new UsedKey(row.getString(10), row.getString(11)));
+        }
+        return key;
     }
 
     private static Map<KeyedRequest.Slot, UsedKey> usedKeys(
-            Connection connection, List<SubmittedBallot> casts) throws SQLException {
-        List<KeyedRequest> requests =
-                casts.stream().map(SubmittedBallot::request).filter(Objects::nonNull).toList();
-        if (requests.isEmpty()) {
-            return Map.of();
-        }
+            Connection connection, List<KeyedRequest> requests) throws SQLException {
         List<UUID> scopes = requests.stream().map(KeyedRequest::proposalId).distinct().toList();
         List<String> slots = new ArrayList<>();
         requests.forEach(_ -> slots.add("(scope_id = ? AND caller_id = ? AND request_key = ?)"));

@@ -1,12 +1,13 @@
 package com.rechain.dao.voting.writer.sql;
 
+import com.rechain.dao.platform.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.event.outbox.OutboxRows;
-import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.voting.log.store.LogQueueRows;
 import com.rechain.dao.voting.secret.SecretBallotRows;
+import com.rechain.dao.voting.writer.cast.KeyedRequest;
 import com.rechain.dao.voting.writer.cast.Receipt;
 import com.rechain.dao.voting.writer.decision.BatchEvents;
 import com.rechain.dao.voting.writer.decision.BatchPlan;
@@ -15,76 +16,114 @@ import com.rechain.dao.voting.writer.decision.BatchPlan.Current;
 import com.rechain.dao.voting.writer.decision.BatchPlan.Recorded;
 import com.rechain.dao.voting.writer.decision.BatchPlan.Used;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes a plan, with one round trip for each kind of row: the driver joins a batch of inserts into
- * one statement.
- */
+/** Writes a plan in one round trip, with one statement for each kind of row. */
 final class BatchWriteRows {
     private static final String REVISION =
-            """
-            INSERT INTO ballot_revision
-                (proposal_id, voter_id, revision, choice, weight, reason, nonce, ballot_hash, cast_at, receipt)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
-            """;
-    private static final String FIRST =
-            """
-            INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, reason_hash, ballot_hash, cast_at)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?)\
-            """;
+            "INSERT INTO ballot_revision (proposal_id, voter_id, revision, choice, weight, reason, nonce, ballot_hash, cast_at, receipt) VALUES ";
+    private static final String BALLOT =
+            "INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, reason_hash, ballot_hash, cast_at) VALUES ";
+
     // cast_at does not change: lists are sorted by it, and a ballot must not move while clients
     // read page after page. The time of the current revision is in ballot_revision.
-    // An upsert, because the driver cannot join updates into one statement. The lock on the voter's
+    // An upsert, because one statement can then replace many ballots. The lock on the voter's
     // entry keeps others from replacing the same ballot; the key of ballot_revision would refuse it
     // too.
-    private static final String REPLACE =
+    private static final String REPLACING =
             """
-            INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, reason_hash, ballot_hash, cast_at)
-            VALUES %s
-            ON DUPLICATE KEY UPDATE revision = VALUES(revision), choice = VALUES(choice), weight = VALUES(weight),
+             ON DUPLICATE KEY UPDATE revision = VALUES(revision), choice = VALUES(choice), weight = VALUES(weight),
                 reason_hash = VALUES(reason_hash), ballot_hash = VALUES(ballot_hash)\
             """;
-    private static final int COLUMNS = 8;
 
     /** An upsert counts 2 for a row that it updated, and 1 for a row that it inserted. */
     private static final int REPLACED = 2;
 
     private static final String COUNT =
-            """
-            INSERT INTO tally_counter (proposal_id, choice, shard, weight, ballots) VALUES (?, ?, ?, ?, ?)
-            ON DUPLICATE KEY UPDATE weight = weight + VALUES(weight), ballots = ballots + VALUES(ballots)\
-            """;
+            "INSERT INTO tally_counter (proposal_id, choice, shard, weight, ballots) VALUES ";
+    private static final String ADDING =
+            " ON DUPLICATE KEY UPDATE weight = weight + VALUES(weight), ballots = ballots + VALUES(ballots)";
     private static final String KEY =
-            """
-            INSERT INTO idempotency_key (scope_id, caller_id, request_key, request_hash, status, body, created_at)
-            VALUES (?, ?, ?, ?, 200, ?, ?)\
-            """;
+            "INSERT INTO idempotency_key (scope_id, caller_id, request_key, request_hash, status, body, created_at) VALUES ";
 
     private BatchWriteRows() {}
 
     static void write(Connection connection, BatchPlan plan, int shard, Instant now)
             throws SQLException {
-        if (!plan.recorded().isEmpty()) {
-            revisions(connection, plan.recorded());
-            firsts(connection, plan.currents());
-            replacements(connection, plan.currents());
-            encrypted(connection, plan.recorded());
-            OverrideRows.write(connection, plan.overrides());
-            counters(connection, plan.counters(), shard);
-            OutboxRows.insert(connection, BatchEvents.of(plan));
-            LogQueueRows.add(connection, logEntries(plan.recorded()));
+        List<Sql> statements = new ArrayList<>();
+        List<Receipt> replacements = receipts(plan.currents(), current -> current.replaces() > 0);
+        add(statements, REVISION, plan.recorded(), BatchWriteRows::revision, "");
+        int replacing = statements.size();
+        add(statements, BALLOT, replacements, BatchWriteRows::ballot, REPLACING);
+        add(
+                statements,
+                BALLOT,
+                receipts(plan.currents(), current -> current.replaces() == 0),
+                BatchWriteRows::ballot,
+                "");
+        plan.recorded().forEach(ballot -> encrypted(ballot).ifPresent(statements::add));
+        List<Sql> last = consequences(plan, shard, now);
+        // Overrides change ballots of this batch too. Counters come late, because all writers wait
+        // for them.
+        boolean isSplit = !plan.overrides().flows().isEmpty();
+        int[] affected =
+                send(
+                        connection,
+                        isSplit
+                                ? statements
+                                : Stream.concat(statements.stream(), last.stream()).toList());
+        if (!replacements.isEmpty() && affected[replacing] != REPLACED * replacements.size()) {
+            throw new SQLException("a ballot was missing although its voter's entry was locked");
         }
-        keys(connection, plan.used(), now);
+        if (isSplit) {
+            OverrideRows.write(connection, plan.overrides());
+            send(connection, last);
+        }
+    }
+
+    /** Counters, events, entries of the log, and answers. */
+    private static List<Sql> consequences(BatchPlan plan, int shard, Instant now) {
+        List<Sql> statements = new ArrayList<>();
+        if (!plan.recorded().isEmpty()) {
+            add(
+                    statements,
+                    COUNT,
+                    plan.counters().entrySet(),
+                    change -> counter(change.getKey(), shard, change.getValue()),
+                    ADDING);
+            List<OutboxMessage> events = BatchEvents.of(plan);
+            if (!events.isEmpty()) {
+                statements.add(OutboxRows.inserting(events));
+            }
+            statements.add(LogQueueRows.adding(logEntries(plan.recorded())));
+        }
+        add(statements, KEY, plan.used(), used -> key(used, now), "");
+        return statements;
+    }
+
+    private static int[] send(Connection connection, List<Sql> statements) throws SQLException {
+        return statements.isEmpty() ? new int[0] : Sql.updateAll(connection, statements);
+    }
+
+    private static <T> void add(
+            List<Sql> statements,
+            String insert,
+            Collection<T> rows,
+            Function<T, List<@Nullable Object>> columns,
+            String end) {
+        if (!rows.isEmpty()) {
+            statements.add(Sql.of(insert).rows(rows, columns).add(end));
+        }
     }
 
     private static List<LogEntry> logEntries(List<Recorded> ballots) {
@@ -97,132 +136,62 @@ final class BatchWriteRows {
                 .toList();
     }
 
-    private static void revisions(Connection connection, List<Recorded> ballots)
-            throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(REVISION)) {
-            for (Recorded ballot : ballots) {
-                Receipt receipt = ballot.receipt();
-                Columns.set(insert, 1, receipt.proposalId());
-                Columns.set(insert, 2, receipt.voterId());
-                insert.setInt(3, receipt.revision());
-                insert.setString(4, receipt.choice());
-                Columns.set(insert, 5, receipt.weight());
-                insert.setString(6, ballot.cast().reason());
-                insert.setBytes(7, HexFormat.of().parseHex(receipt.nonce()));
-                insert.setBytes(8, HexFormat.of().parseHex(receipt.ballotHash()));
-                Columns.set(insert, 9, receipt.castAt());
-                insert.setString(10, receipt.canonical());
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+    private static List<@Nullable Object> revision(Recorded ballot) {
+        Receipt receipt = ballot.receipt();
+        return Sql.row(
+                receipt.proposalId(),
+                receipt.voterId(),
+                receipt.revision(),
+                receipt.choice(),
+                receipt.weight(),
+                ballot.cast().reason(),
+                bytes(receipt.nonce()),
+                bytes(receipt.ballotHash()),
+                receipt.castAt(),
+                receipt.canonical());
     }
 
-    private static void encrypted(Connection connection, List<Recorded> ballots)
-            throws SQLException {
-        for (Recorded ballot : ballots) {
-            String text = ballot.cast().encrypted();
-            if (text != null) {
-                SecretBallotRows.put(
-                        connection,
-                        ballot.receipt().proposalId(),
-                        ballot.receipt().voterId(),
-                        text);
-            }
-        }
+    private static List<@Nullable Object> ballot(Receipt receipt) {
+        return Sql.row(
+                receipt.proposalId(),
+                receipt.voterId(),
+                receipt.revision(),
+                receipt.choice(),
+                receipt.weight(),
+                bytes(receipt.reasonHash()),
+                bytes(receipt.ballotHash()),
+                receipt.castAt());
     }
 
-    private static void firsts(Connection connection, List<Current> currents) throws SQLException {
-        List<Receipt> firsts = receipts(currents, current -> current.replaces() == 0);
-        if (firsts.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement insert = connection.prepareStatement(FIRST)) {
-            for (Receipt receipt : firsts) {
-                ballot(insert, 1, receipt);
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+    private static Optional<Sql> encrypted(Recorded ballot) {
+        return Optional.ofNullable(ballot.cast().encrypted())
+                .map(text ->
+                        SecretBallotRows.putting(
+                                ballot.receipt().proposalId(), ballot.receipt().voterId(), text));
     }
 
-    private static void replacements(Connection connection, List<Current> currents)
-            throws SQLException {
-        List<Receipt> replacements = receipts(currents, current -> current.replaces() > 0);
-        if (replacements.isEmpty()) {
-            return;
-        }
-        String rows =
-                String.join(", ", Collections.nCopies(replacements.size(), Sql.marks(COLUMNS)));
-        try (PreparedStatement upsert = connection.prepareStatement(REPLACE.formatted(rows))) {
-            int first = 1;
-            for (Receipt receipt : replacements) {
-                ballot(upsert, first, receipt);
-                first += COLUMNS;
-            }
-            if (upsert.executeUpdate() != REPLACED * replacements.size()) {
-                throw new SQLException(
-                        "a ballot was missing although its voter's entry was locked");
-            }
-        }
+    private static List<@Nullable Object> counter(Counter counter, int shard, Count change) {
+        return Sql.row(
+                counter.proposalId(), counter.choice(), shard, change.weight(), change.ballots());
+    }
+
+    /**
+     * The scope is the proposal, so that the rows of a ballot's transaction are all in one shard.
+     */
+    private static List<@Nullable Object> key(Used used, Instant now) {
+        KeyedRequest request = used.request();
+        return Sql.row(
+                request.proposalId(),
+                request.voterId(),
+                request.key(),
+                bytes(request.requestHash()),
+                200,
+                used.receipt(),
+                now);
     }
 
     private static List<Receipt> receipts(List<Current> currents, Predicate<Current> which) {
         return currents.stream().filter(which).map(Current::receipt).toList();
-    }
-
-    /** Sets the eight columns of a current ballot. */
-    private static void ballot(PreparedStatement statement, int first, Receipt receipt)
-            throws SQLException {
-        Columns.set(statement, first, receipt.proposalId());
-        Columns.set(statement, first + 1, receipt.voterId());
-        statement.setInt(first + 2, receipt.revision());
-        statement.setString(first + 3, receipt.choice());
-        Columns.set(statement, first + 4, receipt.weight());
-        statement.setBytes(first + 5, bytes(receipt.reasonHash()));
-        statement.setBytes(first + 6, bytes(receipt.ballotHash()));
-        Columns.set(statement, first + 7, receipt.castAt());
-    }
-
-    private static void counters(Connection connection, Map<Counter, Count> changes, int shard)
-            throws SQLException {
-        if (changes.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement upsert = connection.prepareStatement(COUNT)) {
-            for (Map.Entry<Counter, Count> change : changes.entrySet()) {
-                Columns.set(upsert, 1, change.getKey().proposalId());
-                upsert.setString(2, change.getKey().choice());
-                upsert.setInt(3, shard);
-                Columns.set(upsert, 4, change.getValue().weight());
-                upsert.setLong(5, change.getValue().ballots());
-                upsert.addBatch();
-            }
-            upsert.executeBatch();
-        }
-    }
-
-    /**
-     * Writes to the platform's idempotency table. The scope is the proposal, so that the rows of a
-     * ballot's transaction are all in one shard.
-     */
-    private static void keys(Connection connection, List<Used> used, Instant now)
-            throws SQLException {
-        if (used.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement insert = connection.prepareStatement(KEY)) {
-            for (Used key : used) {
-                Columns.set(insert, 1, key.request().proposalId());
-                Columns.set(insert, 2, key.request().voterId());
-                insert.setString(3, key.request().key());
-                insert.setBytes(4, HexFormat.of().parseHex(key.request().requestHash()));
-                insert.setString(5, key.receipt());
-                Columns.set(insert, 6, now);
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
     }
 
     private static byte @Nullable [] bytes(@Nullable String hex) {

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.writer.sql;
 
 import com.rechain.dao.platform.clock.PrimaryTime;
-import com.rechain.dao.platform.time.Micros;
+import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.voting.writer.cast.BallotKey;
 import com.rechain.dao.voting.writer.cast.SubmittedBallot;
 import com.rechain.dao.voting.writer.decision.BatchFacts;
@@ -22,18 +22,24 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** Writes each batch in one transaction on the primary, with plain JDBC at READ COMMITTED. */
+/**
+ * Writes each batch in one transaction on the primary, at READ COMMITTED. It takes four round
+ * trips: begin and lock the boxes, lock the entries, write, commit. The transaction begins with the
+ * first lock, so it is ended by statements too, not by JDBC.
+ */
 public final class VoteTransaction implements BatchStore {
     private static final Logger LOG = Logger.getLogger(VoteTransaction.class);
 
     private final AgroalDataSource primary;
     private final Clock clock;
+    private final PrimaryTime time;
     private final int shard;
 
     /**
      * @param shard the shard of the tally's counters that this writer changes
      */
-    public VoteTransaction(AgroalDataSource primary, Clock clock, int shard) {
+    public VoteTransaction(AgroalDataSource primary, Clock clock, PrimaryTime time, int shard) {
+        this.time = time;
         this.primary = primary;
         this.clock = clock;
         this.shard = shard;
@@ -42,10 +48,9 @@ public final class VoteTransaction implements BatchStore {
     @Override
     public Written write(List<SubmittedBallot> batch) throws SQLException {
         try (Connection connection = primary.getConnection()) {
-            connection.setAutoCommit(false);
             BatchPlan plan = prepare(connection, batch);
             commit(connection, plan);
-            return new Written(plan.outcomes(), freshness(connection));
+            return new Written(plan.outcomes(), time.latest());
         }
     }
 
@@ -66,7 +71,7 @@ public final class VoteTransaction implements BatchStore {
             // A driver that loses its connection in the middle of a batch reports a closed
             // statement.
             throw rollBack(connection) ? e : new SQLNonTransientConnectionException(e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             rollBack(connection);
             throw e;
         }
@@ -74,22 +79,10 @@ public final class VoteTransaction implements BatchStore {
 
     private static void commit(Connection connection, BatchPlan plan) throws SQLException {
         try {
-            connection.commit();
+            Sql.of("COMMIT").update(connection);
         } catch (SQLException e) {
+            rollBack(connection);
             throw new CommitUnknownException(plan, e);
-        }
-    }
-
-    /** The batch is committed, so an error here must not look like a failed batch. */
-    private long freshness(Connection connection) {
-        try {
-            connection.setAutoCommit(true);
-            return PrimaryTime.micros(connection);
-        } catch (SQLException e) {
-            LOG.debugf(
-                    "Failed to read the database time after a commit; using the local clock: %s",
-                    e.getMessage());
-            return Micros.of(clock.instant());
         }
     }
 
@@ -98,8 +91,7 @@ public final class VoteTransaction implements BatchStore {
      */
     private static boolean rollBack(Connection connection) {
         try {
-            connection.rollback();
-            connection.setAutoCommit(true);
+            Sql.of("ROLLBACK").update(connection);
             return true;
         } catch (SQLException e) {
             LOG.debugf(
@@ -116,10 +108,10 @@ public final class VoteTransaction implements BatchStore {
     @Override
     public Optional<Written> written(BatchPlan plan) throws SQLException {
         try (Connection connection = primary.getConnection()) {
-            connection.setAutoCommit(false);
+            Sql.of("START TRANSACTION").update(connection);
             try {
                 return isWritten(connection, plan)
-                        ? Optional.of(new Written(plan.outcomes(), PrimaryTime.micros(connection)))
+                        ? Optional.of(new Written(plan.outcomes(), time.latest()))
                         : Optional.empty();
             } finally {
                 rollBack(connection);
@@ -131,7 +123,7 @@ public final class VoteTransaction implements BatchStore {
         if (plan.recorded().isEmpty()) {
             return true;
         }
-        BatchLockRows.lockEntries(connection, voters(plan));
+        BatchLockRows.lockEntries(connection, voters(plan), "");
         return BatchLockRows.isRecorded(connection, plan.recorded().getFirst().receipt());
     }
 

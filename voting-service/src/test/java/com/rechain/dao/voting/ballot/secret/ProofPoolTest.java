@@ -6,6 +6,7 @@ import com.rechain.dao.voting.secret.SecretSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ProofPoolTest {
@@ -15,16 +16,30 @@ class ProofPoolTest {
 
     @Test
     void aVoterHasOnePlaceHoweverMuchRoomThereIs() {
-        assertThat(List.of(pool.enter(ada, 3), pool.enter(ada, 3), pool.enter(bob, 3)))
+        assertThat(
+                        List.of(
+                                pool.enter(ada, 3, false),
+                                pool.enter(ada, 3, false),
+                                pool.enter(bob, 3, false)))
                 .containsExactly(true, false, true);
     }
 
     @Test
+    void inTheLastMinuteTenThousandVotersHaveAPlaceBeyondTheBacklog() {
+        assertThat(IntStream.range(0, 10_000).allMatch(_ -> pool.enter(UUID.randomUUID(), 6, true)))
+                .isTrue();
+
+        assertThat(List.of(pool.enter(ada, 1, false), pool.enter(bob, 1, true)))
+                .containsExactly(false, false);
+    }
+
+    @Test
     void theBacklogCountsAnswersAndIsFreeAgainAfterwards() {
-        assertThat(List.of(pool.enter(ada, 99), pool.enter(bob, 2))).containsExactly(true, false);
+        assertThat(List.of(pool.enter(ada, 99, false), pool.enter(bob, 2, false)))
+                .containsExactly(true, false);
 
         pool.leave(ada, 99);
 
-        assertThat(pool.enter(bob, 100)).isTrue();
+        assertThat(pool.enter(bob, 100, false)).isTrue();
     }
 }

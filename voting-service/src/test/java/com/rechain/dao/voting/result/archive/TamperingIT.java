@@ -58,6 +58,7 @@ class TamperingIT {
     @Inject Primary primary;
     @Inject LogSigner signer;
     @Inject ReplicaReads replica;
+    @Inject PrimaryTime time;
 
     private Path folder;
     private Proposal proposal;
@@ -267,7 +268,7 @@ class TamperingIT {
                     proposal.id());
         }
         if (statements.contains("log_entry")) {
-            long committed = primary.call(PrimaryTime::micros);
+            long committed = time.latest();
             Votes.await(() -> replica.read(0, _ -> 0).version() > committed);
         }
     }

@@ -60,6 +60,7 @@ class SecretTamperingIT {
     @Inject BallotWriter writer;
     @Inject Primary primary;
     @Inject ReplicaReads replica;
+    @Inject PrimaryTime time;
 
     private FakeSpace space;
     private Proposal proposal;
@@ -162,7 +163,7 @@ class SecretTamperingIT {
 
     private void tamper(String statement) {
         ledger.tamper(statement, proposal.id());
-        long committed = primary.call(PrimaryTime::micros);
+        long committed = time.latest();
         Votes.await(() -> replica.read(0, _ -> 0).version() > committed);
     }
 

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.writer.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.platform.telemetry.Tracing;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.power.Carried;
@@ -72,14 +73,15 @@ class DelegationRaceIT {
     @Inject BallotWriterConfig config;
     @Inject WriterMetrics metrics;
     @Inject Tracing tracing;
+    @Inject PrimaryTime time;
 
     private BallotWriter one;
     private BallotWriter other;
 
     @BeforeEach
     void twoInstances() {
-        one = new BallotWriter(primary, config, metrics, tracing, clock);
-        other = new BallotWriter(primary, config, metrics, tracing, clock);
+        one = new BallotWriter(primary, config, metrics, tracing, clock, time);
+        other = new BallotWriter(primary, config, metrics, tracing, clock, time);
         one.start(new StartupEvent());
         other.start(new StartupEvent());
     }

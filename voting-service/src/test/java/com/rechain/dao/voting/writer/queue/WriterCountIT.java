@@ -2,6 +2,7 @@ package com.rechain.dao.voting.writer.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.platform.sql.ShardSlot;
 import com.rechain.dao.platform.telemetry.Tracing;
 import com.rechain.dao.test.backing.BackingServicesResource;
@@ -58,6 +59,7 @@ class WriterCountIT {
     @Inject BallotWriterConfig config;
     @Inject WriterMetrics metrics;
     @Inject Tracing tracing;
+    @Inject PrimaryTime time;
 
     /** This test provokes refused statements on purpose, so they are not recorded. */
     @BeforeEach
@@ -78,7 +80,8 @@ class WriterCountIT {
         List<Proposal> proposals =
                 Stream.generate(() -> votes.open(Proposal.running(space.id()))).limit(6).toList();
         BallotWriter writer =
-                new BallotWriter(primary, new Writers(config, writers), metrics, tracing, clock);
+                new BallotWriter(
+                        primary, new Writers(config, writers), metrics, tracing, clock, time);
 
         writer.start(new StartupEvent());
         List<CastOutcome> outcomes = castAll(writer, proposals, members);

@@ -1,7 +1,9 @@
 package com.rechain.dao.voting.writer.queue;
 
+import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.telemetry.Tracing;
+import com.rechain.dao.platform.time.DatabaseClock;
 import com.rechain.dao.test.fake.TestSettings;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
@@ -96,7 +98,7 @@ final class WriterSpeed {
                                 .connectionFactoryConfiguration(factory ->
                                         factory.jdbcUrl(
                                                         url
-                                                                + "&rewriteBatchedStatements=true&cachePrepStmts=true&prepStmtCacheSize=250"
+                                                                + "&rewriteBatchedStatements=true&allowMultiQueries=true&cachePrepStmts=true&prepStmtCacheSize=250"
                                                                 + "&prepStmtCacheSqlLimit=2048&useLocalSessionState=true")
                                                 .jdbcTransactionIsolation(
                                                         TransactionIsolation.READ_COMMITTED)));
@@ -106,7 +108,7 @@ final class WriterSpeed {
         try (Connection connection = database.getConnection()) {
             for (Box box : boxes) {
                 connection.setAutoCommit(false);
-                BoxRows.insert(connection, box);
+                BoxRows.insert(connection, box, null);
                 try (PreparedStatement open = connection.prepareStatement(OPEN);
                         PreparedStatement entry = connection.prepareStatement(ENTRY)) {
                     Columns.set(open, 1, box.proposalId());
@@ -171,6 +173,7 @@ final class WriterSpeed {
                 config,
                 new WriterMetrics(new SimpleMeterRegistry()),
                 Tracing.off(),
-                Clock.systemUTC());
+                Clock.systemUTC(),
+                new PrimaryTime(new DatabaseClock()));
     }
 }

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.writer.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -40,6 +41,7 @@ class VoteEndMoverIT {
     FakeUserService users;
 
     @Inject Votes votes;
+    @Inject PrimaryTime time;
     @Inject Ledger ledger;
     @Inject AgroalDataSource primary;
 
@@ -67,7 +69,7 @@ class VoteEndMoverIT {
         }
 
         BatchStore.Written written =
-                new VoteTransaction(primary, Clock.systemUTC(), 0).write(lastCameFirst);
+                new VoteTransaction(primary, Clock.systemUTC(), time, 0).write(lastCameFirst);
 
         assertThat(written.outcomes()).hasOnlyElementsOfType(CastOutcome.Accepted.class);
         assertThat(ledger.counters(proposal.id()).total().ballots()).isEqualTo(5);

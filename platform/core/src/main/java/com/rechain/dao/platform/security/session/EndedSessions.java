@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ public final class EndedSessions implements AutoCloseable {
     private final Map<UUID, Long> ended = new ConcurrentHashMap<>();
 
     private volatile boolean loaded;
+    private volatile ObjLongConsumer<ChangedMembers> membersObserver = (_, _) -> {};
     private @Nullable Instant asOf;
     private boolean failing;
 
@@ -46,7 +48,21 @@ public final class EndedSessions implements AutoCloseable {
 
     /** Starts refreshing. */
     public void start() {
-        refresher.scheduleAtFixedRate(this::refresh, 0, REFRESH.toMillis(), TimeUnit.MILLISECONDS);
+        refresher.execute(this::refreshAndRepeat);
+    }
+
+    /**
+     * All processes ask at the full second, so that user-service can answer them with one query.
+     */
+    private void refreshAndRepeat() {
+        refresh();
+        long pause = REFRESH.toMillis() - System.currentTimeMillis() % REFRESH.toMillis();
+        refresher.schedule(this::refreshAndRepeat, pause, TimeUnit.MILLISECONDS);
+    }
+
+    /** Passes on the members of each answer, with the {@link System#nanoTime} of its request. */
+    public void observeMembers(ObjLongConsumer<ChangedMembers> observer) {
+        membersObserver = observer;
     }
 
     /**
@@ -87,11 +103,16 @@ public final class EndedSessions implements AutoCloseable {
 
     private void fetch() {
         try {
+            long askedAt = System.nanoTime();
             EndedSessionsUpdate found = source.endedSince(asOf);
             add(found.sessions(), Duration.ofSeconds(found.keepSeconds()));
             asOf = found.asOf();
             loaded = true;
             failing = false;
+            ChangedMembers members = found.members();
+            if (members != null) {
+                membersObserver.accept(members, askedAt);
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {

@@ -36,6 +36,7 @@ public final class EndedSessionsClient implements EndedSessionsSource {
 
     private final Supplier<URI> userService;
     private final String secret;
+    private final boolean withMembers;
     private final InternalTextClient texts = new InternalTextClient(MAX_BYTES);
 
     /**
@@ -43,6 +44,14 @@ public final class EndedSessionsClient implements EndedSessionsSource {
      * @param secret the secret of internal calls
      */
     public EndedSessionsClient(Supplier<URI> userService, String secret) {
+        this(userService, secret, false);
+    }
+
+    /**
+     * @param withMembers whether to ask for {@link ChangedMembers} too
+     */
+    public EndedSessionsClient(Supplier<URI> userService, String secret, boolean withMembers) {
+        this.withMembers = withMembers;
         this.userService = userService;
         this.secret = secret;
     }
@@ -53,7 +62,9 @@ public final class EndedSessionsClient implements EndedSessionsSource {
         String query =
                 since == null
                         ? ""
-                        : "?since=" + URLEncoder.encode(since.toString(), StandardCharsets.UTF_8);
+                        : "?since="
+                                + URLEncoder.encode(since.toString(), StandardCharsets.UTF_8)
+                                + (withMembers ? "&members=true" : "");
         return read(
                 texts.fetch(
                         HttpRequest.newBuilder(userService.get().resolve(PATH + query))
@@ -74,9 +85,25 @@ public final class EndedSessionsClient implements EndedSessionsSource {
             return new EndedSessionsUpdate(
                     Instant.parse(json.required("asOf").asText()),
                     json.required("keepSeconds").longValue(),
-                    sessions);
+                    sessions,
+                    members(json.path("members")));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IOException("not a list of ended sessions", e);
         }
+    }
+
+    private static @Nullable ChangedMembers members(JsonNode json) {
+        if (!json.isObject()) {
+            return null;
+        }
+        return new ChangedMembers(
+                json.required("ageMillis").longValue(),
+                json.required("changes")
+                        .valueStream()
+                        .map(one ->
+                                new ChangedMembers.Change(
+                                        UUID.fromString(one.required("accountId").asText()),
+                                        Instant.parse(one.required("at").asText())))
+                        .toList());
     }
 }

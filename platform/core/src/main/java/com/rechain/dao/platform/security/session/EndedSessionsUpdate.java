@@ -3,15 +3,23 @@ package com.rechain.dao.platform.security.session;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer of an {@link EndedSessionsSource}: the sessions that have ended since the last call.
  *
  * @param asOf the instant to pass as {@code since} in the next call
  * @param keepSeconds how long access tokens of these sessions may still be valid
+ * @param members null if they were not asked for, or cannot be listed
  */
-public record EndedSessionsUpdate(Instant asOf, long keepSeconds, List<UUID> sessions) {
+public record EndedSessionsUpdate(
+        Instant asOf, long keepSeconds, List<UUID> sessions, @Nullable ChangedMembers members) {
     public EndedSessionsUpdate {
         sessions = List.copyOf(sessions);
+    }
+
+    /** An answer without members. */
+    public EndedSessionsUpdate(Instant asOf, long keepSeconds, List<UUID> sessions) {
+        this(asOf, keepSeconds, sessions, null);
     }
 }

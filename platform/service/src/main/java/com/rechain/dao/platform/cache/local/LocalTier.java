@@ -7,6 +7,7 @@ import com.rechain.dao.platform.cache.spec.CacheEntry;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +21,17 @@ public final class LocalTier<K, V> {
 
     private final CacheSpec<K, V> spec;
     private final TagInvalidationTimes stamps;
+    private final LongSupplier completeSince;
     private final TagIndex<K> index = new TagIndex<>();
     private final AtomicLong forgotten = new AtomicLong();
     private final Cache<K, CacheEntry<V>> entries;
 
-    public LocalTier(CacheSpec<K, V> spec, TagInvalidationTimes stamps) {
+    /**
+     * @param completeSince see {@link AnnouncementLease#completeSince}
+     */
+    public LocalTier(
+            CacheSpec<K, V> spec, TagInvalidationTimes stamps, LongSupplier completeSince) {
+        this.completeSince = completeSince;
         this.spec = spec;
         this.stamps = stamps;
         entries =
@@ -33,14 +40,25 @@ public final class LocalTier<K, V> {
                         .<K, CacheEntry<V>>weigher((_, entry) -> OVERHEAD + entry.bytes())
                         .expireAfter(
                                 Expiry.<K, CacheEntry<V>>writing(
-                                        (_, entry) -> spec.lifetime(entry)))
+                                        (_, entry) -> spec.lifetimeInProcess(entry)))
                         .removalListener((key, _, _) -> removed(key))
                         .recordStats()
                         .build();
     }
 
     public @Nullable CacheEntry<V> find(K key) {
-        return entries.getIfPresent(key);
+        CacheEntry<V> held = entries.getIfPresent(key);
+        if (held != null && spec.keptUnderLease() && isInDoubt(held)) {
+            entries.asMap().remove(key, held);
+            return null;
+        }
+        return held;
+    }
+
+    /** Whether the entry has outlived its usual time, and its invalidation may have been missed. */
+    private boolean isInDoubt(CacheEntry<V> entry) {
+        return !entry.isNewerThan(completeSince.getAsLong())
+                && System.nanoTime() - entry.arrivedAt() > spec.ttl().toNanos();
     }
 
     /**

@@ -1,6 +1,7 @@
 package com.rechain.dao.platform.cache.redis;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Tells other processes through Redis that a change has made the cached entries with a tag invalid.
@@ -9,6 +10,8 @@ import java.util.Optional;
  * @param version when the change was made, in microseconds on the primary's clock
  */
 public record InvalidationMessage(long version, String tag) {
+    private static final Pattern VERSION = Pattern.compile("\\d{1,18}");
+
     /** What {@link #read} reads. */
     public String write() {
         return version + " " + tag;
@@ -16,7 +19,7 @@ public record InvalidationMessage(long version, String tag) {
 
     public static Optional<InvalidationMessage> read(String message) {
         String[] parts = message.split(" ", 2);
-        if (parts.length != 2 || !parts[0].matches("\\d{1,18}")) {
+        if (parts.length != 2 || !VERSION.matcher(parts[0]).matches()) {
             return Optional.empty();
         }
         return Optional.of(new InvalidationMessage(Long.parseLong(parts[0]), parts[1]));

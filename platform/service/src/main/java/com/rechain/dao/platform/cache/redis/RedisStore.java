@@ -8,6 +8,7 @@ import io.vertx.mutiny.redis.client.Command;
 import io.vertx.mutiny.redis.client.Request;
 import io.vertx.mutiny.redis.client.Response;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.PUT;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
@@ -170,6 +171,11 @@ public class RedisStore {
         return true;
     }
 
+    /** Sends an invalidation when Redis is back. */
+    public void sendLater(InvalidationCommand invalidation) {
+        unsent.add(invalidation);
+    }
+
     /** Sends the invalidations that Redis has not received yet. */
     public void sendUnsent() {
         unsent.sendAll(this::tell);
@@ -183,9 +189,9 @@ public class RedisStore {
         unsent.repeatLatest();
     }
 
-    /** Publishes {@code message} on {@code channel}, if Redis answers. */
-    public void publish(String channel, String message) {
-        redis.send(Request.cmd(Command.PUBLISH).arg(channel).arg(message));
+    /** Publishes {@code message} on {@code channel}, and returns whether Redis has answered. */
+    public boolean publish(String channel, String message) {
+        return redis.send(Request.cmd(Command.PUBLISH).arg(channel).arg(message)) != null;
     }
 
     private boolean tell(InvalidationCommand invalidation) {

@@ -10,8 +10,14 @@ import org.jspecify.annotations.Nullable;
  *     commit before it
  * @param value null if there is nothing under this key
  * @param bytes the size of the value
+ * @param arrivedAt when it came into this process, by {@link System#nanoTime}
  */
-public record CacheEntry<V>(long version, @Nullable V value, int bytes) {
+public record CacheEntry<V>(long version, @Nullable V value, int bytes, long arrivedAt) {
+    /** An entry that has just arrived. */
+    public CacheEntry(long version, @Nullable V value, int bytes) {
+        this(version, value, bytes, System.nanoTime());
+    }
+
     /** The value, or empty if there is nothing under this key. */
     public Optional<V> find() {
         return Optional.ofNullable(value);

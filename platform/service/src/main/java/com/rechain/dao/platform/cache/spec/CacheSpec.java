@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.cache.spec;
 
+import com.rechain.dao.platform.announce.AnnouncementLease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,8 @@ import java.util.function.ToIntFunction;
  * @param loader loads a value from its source
  * @param oldWithoutPrimary if the primary is down, return the value from the replica even if a
  *     newer one was invalidated, but never an older one than the reader has seen
+ * @param keptUnderLease whether a process keeps a value beyond {@code ttl} while it is sure to have
+ *     heard of every invalidation
  * @param warmed how many of the most-read keys are loaded in advance
  */
 public record CacheSpec<K, V>(
@@ -40,6 +43,7 @@ public record CacheSpec<K, V>(
         Set<String> edgeTags,
         Loader<K, V> loader,
         boolean oldWithoutPrimary,
+        boolean keptUnderLease,
         int warmed) {
 
     /** What the keys mean, and how they are written and parsed. */
@@ -67,6 +71,14 @@ public record CacheSpec<K, V>(
         return whole.minusMillis(ThreadLocalRandom.current().nextLong(whole.toMillis() / 10 + 1));
     }
 
+    /** How long a process may keep {@code entry} at most. */
+    public Duration lifetimeInProcess(CacheEntry<V> entry) {
+        Duration usual = lifetime(entry);
+        return keptUnderLease && entry.value() != null
+                ? usual.plus(AnnouncementLease.LONGEST_KEPT)
+                : usual;
+    }
+
     /** Builds a declaration. */
     @SuppressWarnings("NullAway.Init") // build() checks them
     public static final class Builder<K, V> {
@@ -80,6 +92,7 @@ public record CacheSpec<K, V>(
         private Set<String> edgeTags = Set.of();
         private Loader<K, V> loader;
         private boolean oldWithoutPrimary;
+        private boolean keptUnderLease;
         private int warmed;
 
         private Builder(String name) {
@@ -104,7 +117,14 @@ public record CacheSpec<K, V>(
 
         /** Values that each process loads for itself, each of about {@code bytes}. */
         public Builder<K, V> holding(String meaning, int bytes) {
-            values = new Values<>(meaning, Optional.empty(), _ -> bytes);
+            return holding(meaning, _ -> bytes);
+        }
+
+        /**
+         * Values that each process loads for itself, of about the size that {@code bytes} gives.
+         */
+        public Builder<K, V> holding(String meaning, ToIntFunction<V> bytes) {
+            values = new Values<>(meaning, Optional.empty(), bytes);
             return this;
         }
 
@@ -149,6 +169,14 @@ public record CacheSpec<K, V>(
             return this;
         }
 
+        /**
+         * Keeps values ten minutes longer under the lease. Every change of one must invalidate it.
+         */
+        public Builder<K, V> keptUnderLease() {
+            keptUnderLease = true;
+            return this;
+        }
+
         /** Loads this many of the most-read keys at the start and after a flush. */
         public Builder<K, V> warmed(int most) {
             warmed = most;
@@ -167,6 +195,7 @@ public record CacheSpec<K, V>(
                     edgeTags,
                     Objects.requireNonNull(loader, "loadedBy"),
                     oldWithoutPrimary,
+                    keptUnderLease,
                     warmed);
         }
     }

@@ -5,15 +5,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.request.TraceContext;
+import com.rechain.dao.platform.sql.AfterCommit;
 import io.agroal.api.AgroalDataSource;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -50,12 +50,34 @@ public class Outbox {
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public void append(String type, UUID aggregateId, Object payload) {
+        OutboxMessage message = message(type, aggregateId, payload);
         try (Connection connection = primary.getConnection()) {
-            OutboxRows.insert(connection, List.of(message(type, aggregateId, payload)));
+            OutboxRows.insert(connection, List.of(message));
         } catch (SQLException e) {
             throw new IllegalStateException("event " + type + " not appended", e);
         }
-        transaction.registerInterposedSynchronization(new WakeRelayAfterCommit());
+        appended().add(message);
+    }
+
+    /** The events of the current transaction. The relay gets them after the commit. */
+    private List<OutboxMessage> appended() {
+        if (transaction.getResource(Appended.class) instanceof Appended known) {
+            return known.messages();
+        }
+        Appended fresh = new Appended(new ArrayList<>());
+        transaction.putResource(Appended.class, fresh);
+        AfterCommit.run(() -> relay.committed(fresh.messages()));
+        return fresh.messages();
+    }
+
+    private record Appended(List<OutboxMessage> messages) {}
+
+    /**
+     * Tells the relay of committed events that were not appended here. They wait for its next
+     * batch.
+     */
+    public void inserted() {
+        relay.expect();
     }
 
     /** Creates the message without storing it, for writers that insert batches over plain JDBC. */
@@ -70,18 +92,6 @@ public class Outbox {
             return json.writeValueAsString(payload);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("Failed to write as JSON: " + payload.getClass(), e);
-        }
-    }
-
-    private final class WakeRelayAfterCommit implements Synchronization {
-        @Override
-        public void beforeCompletion() {}
-
-        @Override
-        public void afterCompletion(int status) {
-            if (status == Status.STATUS_COMMITTED) {
-                relay.wake();
-            }
         }
     }
 }

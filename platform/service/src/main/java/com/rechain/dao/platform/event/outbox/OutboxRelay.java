@@ -55,12 +55,14 @@ public class OutboxRelay {
         }
     }
 
-    /**
-     * Wakes the relays, because there are new events. Cheap; called after every commit that
-     * appended an event.
-     */
-    public void wake() {
-        relays.forEach(ShardRelay::wake);
+    /** Wakes the relays for events that this process has just committed. */
+    void committed(List<OutboxMessage> messages) {
+        relays.forEach(relay -> relay.committed(messages));
+    }
+
+    /** Lets the relays look for events in their next round. */
+    void expect() {
+        relays.forEach(ShardRelay::expect);
     }
 
     /**

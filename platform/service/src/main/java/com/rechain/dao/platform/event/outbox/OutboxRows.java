@@ -2,6 +2,8 @@ package com.rechain.dao.platform.event.outbox;
 
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.ShardSlot;
+import com.rechain.dao.platform.sql.Sql;
+import jakarta.ws.rs.DELETE;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,14 +11,24 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
 /** Reads and writes the outbox table. */
 public final class OutboxRows {
     private static final String INSERT =
+            "INSERT INTO outbox (aggregate_id, lane, event_id, type, occurred_at, traceparent, payload) VALUES ";
+
+    // Finds nothing while a relay or a backup has the lease. Its own locks end with the statement.
+    private static final String OF_AGGREGATES =
             """
-            INSERT INTO outbox (aggregate_id, lane, event_id, type, occurred_at, traceparent, payload)
-            VALUES (?, ?, ?, ?, ?, ?, ?)\
+            SELECT outbox.sequence, outbox.lane, outbox.event_id
+            FROM outbox_lease STRAIGHT_JOIN outbox FORCE INDEX (PRIMARY)
+            WHERE outbox_lease.id = 0 AND outbox.aggregate_id IN %s LIMIT ? FOR UPDATE SKIP LOCKED\
             """;
     private static final String OLDEST =
             """
@@ -37,19 +49,59 @@ public final class OutboxRows {
     /** Inserts {@code messages} in the transaction of {@code connection}, in one round trip. */
     public static void insert(Connection connection, List<OutboxMessage> messages)
             throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            for (OutboxMessage message : messages) {
-                Columns.set(insert, 1, message.aggregateId());
-                insert.setInt(2, ShardSlot.of(message.aggregateId()));
-                Columns.set(insert, 3, message.eventId());
-                insert.setString(4, message.type());
-                Columns.set(insert, 5, message.occurredAt());
-                insert.setString(6, message.traceparent());
-                insert.setString(7, message.payload());
-                insert.addBatch();
-            }
-            insert.executeBatch();
+        if (!messages.isEmpty()) {
+            inserting(messages).update(connection);
         }
+    }
+
+    /** The statement that inserts one or more messages. */
+    public static Sql inserting(List<OutboxMessage> messages) {
+        return Sql.of(INSERT)
+                .rows(
+                        messages,
+                        message ->
+                                Sql.row(
+                                        message.aggregateId(),
+                                        ShardSlot.of(message.aggregateId()),
+                                        message.eventId(),
+                                        message.type(),
+                                        message.occurredAt(),
+                                        message.traceparent(),
+                                        message.payload()));
+    }
+
+    /**
+     * The rows of these messages, in their order. Empty unless they are all that waits of their
+     * aggregates, and the lease is free. For an outbox of one part, and outside a transaction.
+     */
+    static List<Waiting> onlyWaiting(Connection connection, List<OutboxMessage> messages)
+            throws SQLException {
+        Map<UUID, OutboxMessage> known = new HashMap<>();
+        messages.forEach(message -> known.put(message.eventId(), message));
+        Object[] aggregates =
+                messages.stream().map(OutboxMessage::aggregateId).distinct().toArray();
+        List<Optional<Waiting>> rows =
+                Sql.of(OF_AGGREGATES.formatted(Sql.marks(aggregates.length)))
+                        .with(aggregates)
+                        .with(messages.size() + 1)
+                        .list(
+                                connection,
+                                row -> {
+                                    OutboxMessage message = known.get(Columns.id(row, 3));
+                                    return message == null
+                                            ? Optional.empty()
+                                            : Optional.of(
+                                                    new Waiting(
+                                                            row.getLong(1),
+                                                            row.getInt(2),
+                                                            message));
+                                });
+        return rows.stream().allMatch(Optional::isPresent)
+                ? rows.stream()
+                        .flatMap(Optional::stream)
+                        .sorted(Comparator.comparingLong(Waiting::sequence))
+                        .toList()
+                : List.of();
     }
 
     /** Whether there are events in this part of the outbox. */

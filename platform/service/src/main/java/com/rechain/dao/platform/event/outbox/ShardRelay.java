@@ -7,15 +7,22 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 
 /**
  * Relays one part of the outbox in batches. Only one instance of a service does this at a time: the
  * one whose transaction has locked the lease row of this part. The others find the row locked and
  * wait.
+ *
+ * <p>Events that this process has just committed are sent from memory and without a transaction, if
+ * nothing else of their aggregates waits.
  */
 final class ShardRelay implements Runnable {
     private static final Logger LOG = Logger.getLogger(ShardRelay.class);
@@ -25,6 +32,9 @@ final class ShardRelay implements Runnable {
     private static final int FEW = 100;
 
     private static final int LONGER = 5;
+
+    /** Events of crashed instances are looked for in one of so many rounds. */
+    private static final int IDLE_ROUNDS = 4;
 
     private static final String LEASE =
             "SELECT id FROM outbox_lease WHERE id = ? FOR UPDATE SKIP LOCKED";
@@ -36,6 +46,9 @@ final class ShardRelay implements Runnable {
     private final RelayMetrics metrics;
     private final Semaphore work = new Semaphore(0);
 
+    private final BlockingQueue<OutboxMessage> own;
+    private final AtomicBoolean expected = new AtomicBoolean(true);
+    private int idleRounds;
     private boolean metLease;
     private volatile boolean stopping;
     private volatile double oldestAgeSeconds;
@@ -54,15 +67,23 @@ final class ShardRelay implements Runnable {
         this.sender = sender;
         this.config = config;
         this.metrics = metrics;
+        own = new ArrayBlockingQueue<>(config.batchSize());
     }
 
-    void wake() {
+    void committed(List<OutboxMessage> messages) {
+        if (config.relays() > 1 || !messages.stream().allMatch(own::offer)) {
+            expect();
+        }
         work.release();
+    }
+
+    void expect() {
+        expected.set(true);
     }
 
     void stop() {
         stopping = true;
-        wake();
+        work.release();
     }
 
     /** How long the oldest event has waited; 0 if another instance relays this part. */
@@ -75,19 +96,52 @@ final class ShardRelay implements Runnable {
         while (!stopping) {
             try {
                 metLease = false;
-                int count = relayBatch();
+                int count = relayDue();
                 if (count < config.batchSize()) {
                     rest(config.pollEvery().multipliedBy(count < FEW && !metLease ? LONGER : 1));
                 }
             } catch (SQLException | EventSender.NotSent e) {
+                expect();
                 LOG.warnf("Failed to relay outbox events; will retry: %s", e.getMessage());
                 rest(PAUSE_AFTER_FAILURE);
             } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
+                expect();
                 LOG.error("Failed to relay outbox events; will retry", e);
                 rest(PAUSE_AFTER_FAILURE);
             }
+        }
+    }
+
+    private int relayDue() throws SQLException, EventSender.NotSent, InterruptedException {
+        List<OutboxMessage> messages = new ArrayList<>();
+        own.drainTo(messages);
+        boolean mustLook =
+                expected.getAndSet(false) || (messages.isEmpty() && ++idleRounds >= IDLE_ROUNDS);
+        if (!mustLook && (messages.isEmpty() || relayOwn(messages))) {
+            return messages.size();
+        }
+        idleRounds = 0;
+        int count = relayBatch();
+        if (count >= config.batchSize() || metLease) {
+            // More are waiting, or the other instance may not have seen ours.
+            expect();
+        }
+        return count;
+    }
+
+    /** Returns false if the messages must take the way of all others. */
+    private boolean relayOwn(List<OutboxMessage> messages)
+            throws SQLException, EventSender.NotSent, InterruptedException {
+        try (Connection connection = primary.getConnection()) {
+            List<OutboxRows.Waiting> rows = OutboxRows.onlyWaiting(connection, messages);
+            if (rows.size() < messages.size()) {
+                return false;
+            }
+            send(connection, rows);
+            oldestAgeSeconds = 0;
+            return true;
         }
     }
 
@@ -96,7 +150,7 @@ final class ShardRelay implements Runnable {
      */
     int relayBatch() throws SQLException, EventSender.NotSent, InterruptedException {
         try (Connection connection = primary.getConnection()) {
-            // An idle platform gets here every second. One query costs less than a transaction.
+            // One query costs less than a transaction.
             if (!OutboxRows.any(connection, part, config.relays())) {
                 oldestAgeSeconds = 0;
                 return 0;
@@ -122,13 +176,18 @@ final class ShardRelay implements Runnable {
             throws SQLException, EventSender.NotSent, InterruptedException {
         List<OutboxRows.Waiting> batch =
                 OutboxRows.oldest(connection, part, config.relays(), config.batchSize());
+        send(connection, batch);
+        return batch.size();
+    }
+
+    private void send(Connection connection, List<OutboxRows.Waiting> batch)
+            throws SQLException, EventSender.NotSent, InterruptedException {
         oldestAgeSeconds = batch.isEmpty() ? 0 : ageSeconds(batch.getFirst().message());
         if (!batch.isEmpty()) {
             metrics.send(sender, batch.stream().map(OutboxRows.Waiting::message).toList());
             OutboxRows.delete(connection, batch);
             metrics.relayed(batch.size());
         }
-        return batch.size();
     }
 
     /** Another instance has the lease: it relays this part and reports how old its events are. */

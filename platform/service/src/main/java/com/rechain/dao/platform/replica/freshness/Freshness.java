@@ -1,6 +1,9 @@
 package com.rechain.dao.platform.replica.freshness;
 
 import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.clock.PrimaryTime;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
 import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -8,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.ContextNotActiveException;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +24,15 @@ public class Freshness {
     private final CurrentCaller caller;
     private final OwnWrites writes;
     private final String service;
+    private final PrimaryTime time;
 
     Freshness(
             CurrentVertxRequest current,
             CurrentCaller caller,
             OwnWrites writes,
-            @ConfigProperty(name = "quarkus.application.name") String service) {
+            @ConfigProperty(name = "quarkus.application.name") String service,
+            PrimaryTime time) {
+        this.time = time;
         this.current = current;
         this.caller = caller;
         this.writes = writes;
@@ -54,6 +61,25 @@ public class Freshness {
     public boolean isUncertain() {
         RoutingContext request = request();
         return request != null && !lastWrite(request).certain();
+    }
+
+    /**
+     * Reads a cache as freshly as the current request needs. If the caller's last write is not
+     * known, that takes a load from the primary, unless the primary is down too.
+     *
+     * @param read is given the instant up to which its result must include all commits
+     */
+    public <T> T fromCache(LongFunction<T> read) {
+        if (isUncertain()) {
+            try {
+                return read.apply(Math.max(required(), time.latest()));
+            } catch (ProblemException e) {
+                if (!e.problem().code().equals(PlatformProblem.UNAVAILABLE.code())) {
+                    throw e;
+                }
+            }
+        }
+        return read.apply(required());
     }
 
     /** The signed-in caller; empty if the token is not valid. */

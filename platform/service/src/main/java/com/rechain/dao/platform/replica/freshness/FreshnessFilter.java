@@ -1,16 +1,15 @@
 package com.rechain.dao.platform.replica.freshness;
 
 import com.rechain.dao.platform.clock.PrimaryTime;
+import io.quarkus.runtime.BlockingOperationControl;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
-import java.sql.SQLException;
-import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.jboss.logging.Logger;
 
 /**
  * Adds a freshness token to the answer of every successful write, and notes the write for its
@@ -18,7 +17,7 @@ import org.jboss.logging.Logger;
  */
 @Provider
 public class FreshnessFilter implements ContainerResponseFilter {
-    private static final Logger LOG = Logger.getLogger(FreshnessFilter.class);
+
     private static final Set<String> READS =
             Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
@@ -43,25 +42,16 @@ public class FreshnessFilter implements ContainerResponseFilter {
         if (READS.contains(request.getMethod()) || response.getStatus() / 100 != 2) {
             return;
         }
-        try {
-            long committed = committedBefore(response);
-            freshness.caller().ifPresent(caller -> writes.note(caller, committed));
-        } catch (SQLException e) {
-            // The write is committed and must be reported as a success. Only the token is missing.
-            LOG.warnf(
-                    "Failed to read the primary's time; the response to a write has no freshness token: %s",
-                    e.getMessage());
+        // A resource that answers on the event loop notes the write itself, and sets the header.
+        if (response.getHeaderString(FreshnessToken.HEADER) == null) {
+            long committed = time.latest();
+            response.getHeaders()
+                    .putSingle(FreshnessToken.HEADER, FreshnessToken.of(service, committed));
+            freshness
+                    .caller()
+                    .map(caller -> writes.note(caller, committed))
+                    .filter(_ -> BlockingOperationControl.isBlockingAllowed())
+                    .ifPresent(CompletableFuture::join);
         }
-    }
-
-    /** A resource that knows when it committed has already set the header. */
-    private long committedBefore(ContainerResponseContext response) throws SQLException {
-        String said = response.getHeaderString(FreshnessToken.HEADER);
-        if (said != null) {
-            return FreshnessToken.required(List.of(said), service);
-        }
-        long now = time.micros();
-        response.getHeaders().putSingle(FreshnessToken.HEADER, FreshnessToken.of(service, now));
-        return now;
     }
 }

@@ -3,7 +3,6 @@ package com.rechain.dao.platform.replica.monitor;
 import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.platform.ready.Activity;
 import com.rechain.dao.platform.time.DatabaseClock;
-import com.rechain.dao.platform.time.Micros;
 import io.agroal.api.AgroalDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.agroal.DataSource;
@@ -16,7 +15,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -34,10 +32,18 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class HeartbeatMonitor {
     private static final Logger LOG = Logger.getLogger(HeartbeatMonitor.class);
-    private static final long LONGEST_CHECK_NANOS = Duration.ofSeconds(1).toNanos();
-    // The pause between checks while no read uses the replica. It is shorter than the longest
-    // check, so that the state is known when the first read comes.
-    private static final long RELAXED_NANOS = Duration.ofMillis(600).toNanos();
+    private static final long OVERDUE_NANOS = Duration.ofMillis(1_500).toNanos();
+    private static final long OVERDUE_AT_REST_NANOS =
+            Duration.ofSeconds(Activity.QUIET_SECONDS + 2).toNanos();
+
+    /** The pause between checks while the replica has the latest heartbeat. */
+    private static final long RELAXED_NANOS = Duration.ofMillis(1_050).toNanos();
+
+    private static final long MEASURE_EVERY_NANOS = Duration.ofMillis(3_500).toNanos();
+
+    /** The first measurements of the primary's clock are slow, and so not exact. */
+    private static final int FIRST_MEASUREMENTS = 5;
+
     private static final String BEAT =
             "UPDATE /*vt+ MULTI_SHARD_AUTOCOMMIT=1 */ heartbeat"
                     + " SET beat_micros = TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6))";
@@ -45,7 +51,7 @@ public class HeartbeatMonitor {
 
     private final AgroalDataSource primary;
     private final AgroalDataSource replica;
-    private final DatabaseClock clock;
+    private final PrimaryTime time;
     private final ReplicaConfig config;
     private final Activity activity;
     private final ScheduledExecutorService timer =
@@ -55,10 +61,9 @@ public class HeartbeatMonitor {
     private volatile long lastBeat;
     private volatile long checkedAt = System.nanoTime();
     private volatile ReplicaState state = ReplicaState.UNKNOWN;
-    private volatile boolean asked;
-
-    /** While it is set, the state gets so old that reads go to the primary. */
     private volatile boolean resting;
+    private long measuredAt;
+    private int measurements;
 
     private long quietBeats;
 
@@ -66,19 +71,18 @@ public class HeartbeatMonitor {
             AgroalDataSource primary,
             @DataSource("replica") AgroalDataSource replica,
             DatabaseClock clock,
+            PrimaryTime time,
             ReplicaConfig config,
             Activity activity,
             MeterRegistry metrics) {
         this.primary = primary;
         this.replica = replica;
-        this.clock = clock;
+        this.time = time;
         this.config = config;
         this.activity = activity;
         metrics.gauge("dao.replica.lag.seconds", this, monitor -> monitor.state.lagMicros() / 1e6);
         metrics.gauge(
-                "dao.replica.reachable",
-                this,
-                monitor -> (monitor.resting ? monitor.state : monitor.state()).reachable() ? 1 : 0);
+                "dao.replica.reachable", this, monitor -> monitor.state().reachable() ? 1 : 0);
         metrics.gauge("dao.clock.offset.seconds", clock, own -> own.offsetMicros() / 1e6);
     }
 
@@ -96,9 +100,9 @@ public class HeartbeatMonitor {
      * unreachable.
      */
     public ReplicaState state() {
-        asked = true;
         ReplicaState known = state;
-        boolean overdue = System.nanoTime() - checkedAt > LONGEST_CHECK_NANOS;
+        boolean overdue =
+                System.nanoTime() - checkedAt > (resting ? OVERDUE_AT_REST_NANOS : OVERDUE_NANOS);
         return overdue ? known.unreachable() : known;
     }
 
@@ -126,6 +130,9 @@ public class HeartbeatMonitor {
 
     private void beat() {
         if (!activity.isQuiet()) {
+            if (resting) {
+                readReplica();
+            }
             writeBeat();
             resting = false;
             return;
@@ -141,32 +148,30 @@ public class HeartbeatMonitor {
     private void writeBeat() {
         try (Connection connection = primary.getConnection();
                 PreparedStatement beat = connection.prepareStatement(BEAT)) {
+            measureClockIfDue(connection);
+            long before = time.earliest();
             beat.executeUpdate();
-            measureClock(connection);
-            lastBeat = readBeat(connection);
+            lastBeat = before;
         } catch (SQLException e) {
+            // The next primary may have another clock.
+            measurements = 0;
             LOG.debugf(
                     "Failed to write a heartbeat to the primary; will retry: %s", e.getMessage());
         }
     }
 
-    /**
-     * The primary read its clock at some time during the round trip, so the error is half of its
-     * duration.
-     */
-    private void measureClock(Connection connection) throws SQLException {
-        // In this order, a delay of this process between the two lines is counted as measurement
-        // error, not as an offset.
-        long started = System.nanoTime();
-        long before = Micros.of(Instant.now());
-        long onPrimary = PrimaryTime.micros(connection);
-        long error = (System.nanoTime() - started) / 2_000;
-        clock.adjust(onPrimary - before - error, error);
+    private void measureClockIfDue(Connection connection) throws SQLException {
+        if (measurements < FIRST_MEASUREMENTS
+                || System.nanoTime() - measuredAt > MEASURE_EVERY_NANOS) {
+            time.measure(connection);
+            measuredAt = System.nanoTime();
+            measurements++;
+        }
     }
 
     private void check() {
-        if (!resting && (asked || System.nanoTime() - checkedAt >= RELAXED_NANOS)) {
-            asked = false;
+        boolean isSettled = state.reachable() && state.beatMicros() >= lastBeat;
+        if (!resting && (!isSettled || System.nanoTime() - checkedAt >= RELAXED_NANOS)) {
             readReplica();
         }
     }

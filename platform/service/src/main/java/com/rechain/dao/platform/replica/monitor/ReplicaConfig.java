@@ -15,7 +15,7 @@ public interface ReplicaConfig {
     @WithDefault("1s")
     Duration beatEvery();
 
-    /** How often the replica is checked. */
+    /** How often the replica is checked while it lacks the latest heartbeat. */
     @WithDefault("250ms")
     Duration checkEvery();
 }

@@ -10,14 +10,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LocalTierTest {
+    @Test
+    void anEntryOutlivesItsTimeOnlyIfEveryLaterInvalidationWasHeard() {
+        AtomicLong completeSince = new AtomicLong(9);
+        LocalTier<String, String> tier =
+                new LocalTier<>(
+                        CacheSpec.<String, String>named("kept")
+                                .keyedBy("a name", text -> text)
+                                .holding("a text", 1)
+                                .living(Duration.ofMinutes(1))
+                                .keptUnderLease()
+                                .upTo(1 << 20)
+                                .taggedBy(List::of)
+                                .loadedBy((_, _) -> new Versioned<>(0, Optional.empty()))
+                                .build(),
+                        new TagInvalidationTimes(),
+                        completeSince::get);
+        long longAgo = System.nanoTime() - Duration.ofMinutes(2).toNanos();
+        tier.keep("old", new CacheEntry<>(10, "old", 1, longAgo), tier.epoch());
+        tier.keep("new", new CacheEntry<>(10, "new", 1), tier.epoch());
+        assertThat(tier.find("old")).isNotNull();
+
+        completeSince.set(10);
+
+        assertThat(tier.find("old")).isNull();
+        assertThat(tier.find("new")).isNotNull();
+    }
+
     private final TagInvalidationTimes stamps = new TagInvalidationTimes();
 
     @Test
     void anEntryIsFoundUntilOneOfItsTagsIsInvalidated() {
-        LocalTier<String, String> tier = new LocalTier<>(spec(1 << 20), stamps);
+        LocalTier<String, String> tier =
+                new LocalTier<>(spec(1 << 20), stamps, () -> Long.MAX_VALUE);
         tier.keep("a", entry(10), tier.epoch());
         tier.keep("b", entry(10), tier.epoch());
 
@@ -31,7 +60,8 @@ class LocalTierTest {
 
     @Test
     void aNewerEntryOutlivesAnOlderInvalidation() {
-        LocalTier<String, String> tier = new LocalTier<>(spec(1 << 20), stamps);
+        LocalTier<String, String> tier =
+                new LocalTier<>(spec(1 << 20), stamps, () -> Long.MAX_VALUE);
         tier.keep("a", entry(30), tier.epoch());
 
         assertThat(invalidate(tier, "one:a", 20)).isZero();
@@ -40,7 +70,8 @@ class LocalTierTest {
 
     @Test
     void loadsThatBeganBeforeAnInvalidationOrAGapAreNotCached() {
-        LocalTier<String, String> tier = new LocalTier<>(spec(1 << 20), stamps);
+        LocalTier<String, String> tier =
+                new LocalTier<>(spec(1 << 20), stamps, () -> Long.MAX_VALUE);
         long before = tier.epoch();
         invalidate(tier, "all", 20);
         tier.keep("a", entry(20), before);
@@ -55,7 +86,8 @@ class LocalTierTest {
 
     @Test
     void itsSizeIsLimited() {
-        LocalTier<String, String> tier = new LocalTier<>(spec(100_000), stamps);
+        LocalTier<String, String> tier =
+                new LocalTier<>(spec(100_000), stamps, () -> Long.MAX_VALUE);
         for (int i = 0; i < 1_000; i++) {
             tier.keep("k" + i, new CacheEntry<>(10, "v", 1_000), tier.epoch());
         }
@@ -67,7 +99,8 @@ class LocalTierTest {
 
     @Test
     void noOldEntrySurvivesARaceOfLoadsAndInvalidations() throws InterruptedException {
-        LocalTier<String, String> tier = new LocalTier<>(spec(1 << 20), stamps);
+        LocalTier<String, String> tier =
+                new LocalTier<>(spec(1 << 20), stamps, () -> Long.MAX_VALUE);
         AtomicBoolean over = new AtomicBoolean();
         Thread loader =
                 Thread.ofVirtual()

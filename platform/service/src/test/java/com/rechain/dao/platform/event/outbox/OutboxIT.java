@@ -14,6 +14,7 @@ import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.sql.ShardSlot;
+import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.platform.telemetry.Tracing;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.event.KafkaProbe;
@@ -178,6 +179,33 @@ class OutboxIT {
             }
             holder.rollback();
             holder.setAutoCommit(true);
+        }
+    }
+
+    @Test
+    void ownEventsAreSentFromMemoryOnlyIfNothingElseOfTheirAggregateWaitsAndTheLeaseIsFree()
+            throws SQLException {
+        UUID aggregate = Ids.next();
+        OutboxMessage earlier = outbox.message("note.counted.v1", aggregate, 1);
+        OutboxMessage own = outbox.message("note.counted.v1", aggregate, 2);
+        try (Connection mine = primary.getConnection();
+                Connection other = primary.getConnection()) {
+            // No relay sees rows that are not committed.
+            mine.setAutoCommit(false);
+            other.setAutoCommit(false);
+            OutboxRows.insert(mine, List.of(earlier, own));
+
+            Sql.of("SELECT id FROM outbox_lease FOR UPDATE").list(other, _ -> true);
+            assertThat(OutboxRows.onlyWaiting(mine, List.of(own, earlier))).isEmpty();
+            other.rollback();
+
+            await().atMost(LIMIT)
+                    .untilAsserted(() ->
+                            assertThat(OutboxRows.onlyWaiting(mine, List.of(own, earlier)))
+                                    .extracting(OutboxRows.Waiting::message)
+                                    .containsExactly(earlier, own));
+            assertThat(OutboxRows.onlyWaiting(mine, List.of(own))).isEmpty();
+            mine.rollback();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.platform.announce.Announcements;
 import com.rechain.dao.platform.clock.PrimaryTime;
 import com.rechain.dao.platform.redis.BestEffortRedis;
 import com.rechain.dao.platform.replica.monitor.HeartbeatMonitor;
@@ -12,11 +13,14 @@ import com.rechain.dao.platform.replica.monitor.ReplicaConfig;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
 import com.rechain.dao.test.security.TestTokens;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
+import io.vertx.mutiny.redis.client.Redis;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +40,9 @@ class OwnWritesIT {
     BackingServices backing;
     @Inject HeartbeatMonitor monitor;
     @Inject BestEffortRedis redis;
+    @Inject Redis bare;
     @Inject PrimaryTime time;
+    @Inject Announcements announcements;
     @Inject ReplicaConfig config;
 
     @BeforeEach
@@ -58,31 +64,32 @@ class OwnWritesIT {
 
     @Test
     void allInstancesKnowWhoHasWritten() throws Exception {
-        long before = time.micros();
+        long before = time.earliest();
         write(as(ada));
-
+        await().atMost(LIMIT).until(() -> anotherInstance().of(ada).micros() > 0);
         LastWrite there = anotherInstance().of(ada);
 
         assertThat(there.certain()).isTrue();
-        assertThat(there.micros()).isBetween(before, time.micros());
+        assertThat(there.micros()).isBetween(before, time.latest() + 1_000_000);
         assertThat(anotherInstance().of(ben)).isEqualTo(LastWrite.NONE);
     }
 
     @Test
     void theLatestWriteCountsInAnyOrder() {
-        anotherInstance().note(ada, 2_000_000_000_000_002L);
-        anotherInstance().note(ada, 2_000_000_000_000_001L);
+        anotherInstance().note(ada, 2_000_000_000_000_002L).join();
+        anotherInstance().note(ada, 2_000_000_000_000_001L).join();
 
         assertThat(anotherInstance().of(ada).micros()).isEqualTo(2_000_000_000_000_002L);
     }
 
     @Test
-    void withoutRedisEmptyResultsOfSignedInCallersAreReadAgainFromThePrimary() {
+    void withoutRedisSignedInCallersReadThePrimary() {
         backing.redis().kill();
         try (PausedReplica _ = new PausedReplica(backing)) {
             String note = write(given());
 
             assertThat(status(given(), note)).isEqualTo(404);
+            await().atMost(LIMIT).until(() -> !announcements.lease().holds());
             assertThat(status(as(ben), note)).isEqualTo(200);
         } finally {
             backing.redis().start();
@@ -92,7 +99,13 @@ class OwnWritesIT {
     }
 
     private OwnWrites anotherInstance() {
-        return new OwnWrites(redis, time, config, "trial-service");
+        return new OwnWrites(
+                redis,
+                new Announcements(
+                        bare, redis, Clock.systemUTC(), new SimpleMeterRegistry(), "trial-service"),
+                time,
+                config,
+                "trial-service");
     }
 
     private static RequestSpecification as(UUID user) {

@@ -1,5 +1,7 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
+import com.rechain.dao.platform.ready.DueWork;
+import com.rechain.dao.proposal.proposal.ProposalRepository;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
@@ -9,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Checks every second, in every instance, for votes that have opened, and has them announced. */
 @ApplicationScoped
@@ -16,10 +19,12 @@ public class StartScheduler {
 
     private final StartAnnouncer announcer;
     private final Clock clock;
+    private final BooleanSupplier isDue;
     private volatile Duration lag = Duration.ZERO;
     private volatile boolean stopping;
 
-    StartScheduler(StartAnnouncer announcer, Clock clock, MeterRegistry metrics) {
+    StartScheduler(StartAnnouncer announcer, Clock clock, MeterRegistry metrics, DueWork work) {
+        isDue = work.watch("starts", ProposalRepository::anyDueStart);
         this.announcer = announcer;
         this.clock = clock;
         metrics.gauge(
@@ -37,7 +42,8 @@ public class StartScheduler {
             every = "${dao.proposal.scheduler.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
-        if (stopping) {
+        if (stopping || !isDue.getAsBoolean()) {
+            lag = Duration.ZERO;
             return;
         }
         announceAll();

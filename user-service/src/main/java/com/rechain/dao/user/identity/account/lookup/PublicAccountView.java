@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.account.lookup;
 
+import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import java.time.Instant;
 import java.util.UUID;
@@ -17,4 +18,9 @@ public record PublicAccountView(
                         description = "The key of their picture, which is at /images/{key}")
                 @Nullable String avatar,
         AccountStatus status,
-        Instant createdAt) {}
+        Instant createdAt) {
+    /** The tag of cache entries that show an account. */
+    public static String tag(UUID id) {
+        return Tags.of("person", id);
+    }
+}

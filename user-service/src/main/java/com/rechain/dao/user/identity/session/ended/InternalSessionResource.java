@@ -4,15 +4,20 @@ import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.platform.security.session.EndedSessionsUpdate;
 import com.rechain.dao.user.shared.web.Instants;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the gateway and the other services which sessions have ended. They poll it. */
+/**
+ * Tells the gateway and the other services which sessions have ended, and whose memberships have
+ * changed. They poll it.
+ */
 @Path("/internal/v1/sessions")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -30,7 +35,10 @@ public class InternalSessionResource {
     @GET
     @Path("/ended")
     @Operation(hidden = true)
-    public EndedSessionsUpdate ended(@QueryParam("since") @Nullable String since) {
-        return endedSessions.endedSince(since == null ? null : Instants.parse("since", since));
+    public EndedSessionsUpdate ended(
+            @QueryParam("since") @Nullable String since,
+            @QueryParam("members") @DefaultValue("false") boolean members) {
+        Instant from = since == null ? null : Instants.parse("since", since);
+        return members ? endedSessions.endedSince(from) : endedSessions.withoutMembers(from);
     }
 }

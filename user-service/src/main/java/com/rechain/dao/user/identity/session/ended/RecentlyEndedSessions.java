@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.session.ended;
 import com.rechain.dao.platform.failure.Unavailability;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.security.AccessTokenVerifier;
+import com.rechain.dao.platform.security.session.ChangedMembers;
 import com.rechain.dao.platform.security.session.EndedSessionsSource;
 import com.rechain.dao.platform.security.session.EndedSessionsUpdate;
 import com.rechain.dao.platform.sql.Columns;
@@ -15,8 +16,13 @@ import java.sql.Connection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,19 +33,33 @@ import org.jspecify.annotations.Nullable;
 public class RecentlyEndedSessions implements EndedSessionsSource {
     // Access tokens name the program's token or the link where those of a person name the session.
     private static final String ENDED =
-            "SELECT id FROM session WHERE revoked_at >= ?"
-                    + " UNION ALL SELECT id FROM program_token WHERE revoked_at >= ?"
-                    + " UNION ALL SELECT id FROM mail_link WHERE kind = 'BALLOT' AND revoked_at >= ?";
+            "SELECT id, NULL FROM session WHERE revoked_at >= ?"
+                    + " UNION ALL SELECT id, NULL FROM program_token WHERE revoked_at >= ?"
+                    + " UNION ALL SELECT id, NULL FROM mail_link WHERE kind = 'BALLOT' AND revoked_at >= ?";
 
     /** The longest time between setting {@code revoked_at} and the commit of that transaction. */
     private static final Duration LONGEST_COMMIT = Duration.ofSeconds(30);
 
+    /** For so long, one reading answers all services. */
+    private static final long SHARED_NANOS = Duration.ofMillis(200).toNanos();
+
+    /** With more changes, none are listed, and the services ask for each membership. */
+    private static final int MAX_CHANGES = 1_000;
+
+    private final AtomicReference<@Nullable Shared> shared = new AtomicReference<>();
     private final Primary primary;
     private final ReplicaReads replica;
     private final AccessTokens tokens;
     private final Clock clock;
+    private final MemberChangeQuery memberChanges;
 
-    RecentlyEndedSessions(Primary primary, ReplicaReads replica, AccessTokens tokens, Clock clock) {
+    RecentlyEndedSessions(
+            Primary primary,
+            ReplicaReads replica,
+            AccessTokens tokens,
+            Clock clock,
+            MemberChangeQuery memberChanges) {
+        this.memberChanges = memberChanges;
         this.primary = primary;
         this.replica = replica;
         this.tokens = tokens;
@@ -51,8 +71,90 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
         return tokens.lifetime().plus(AccessTokenVerifier.LEEWAY).plus(LONGEST_COMMIT);
     }
 
+    /**
+     * A session that has ended, or with {@code changedAt} an account whose membership has changed.
+     */
+    private record Row(UUID id, @Nullable Instant changedAt) {}
+
+    private record Shared(long nanos, CompletableFuture<Reading> reading) {}
+
+    private record Reading(
+            long nanos, Instant asOf, List<UUID> sessions, List<ChangedMembers.Change> changes) {}
+
+    /** With the changed members, unless the primary is down or the last call is long ago. */
     @Override
     public EndedSessionsUpdate endedSince(@Nullable Instant since) {
+        Instant now = clock.instant();
+        if (since == null || since.isBefore(now.minus(ChangedMembers.COVERED))) {
+            return withoutMembers(since);
+        }
+        try {
+            Reading reading = sharedReading();
+            long age = Duration.ofNanos(System.nanoTime() - reading.nanos()).toMillis();
+            return new EndedSessionsUpdate(
+                    reading.asOf(),
+                    keep().toSeconds(),
+                    reading.sessions(),
+                    reading.changes().size() > MAX_CHANGES
+                            ? null
+                            : new ChangedMembers(age, reading.changes()));
+        } catch (IllegalStateException e) {
+            if (!Unavailability.isCauseOf(e)) {
+                throw e;
+            }
+            return withoutMembers(since);
+        }
+    }
+
+    private Reading sharedReading() {
+        Shared mine = new Shared(System.nanoTime(), new CompletableFuture<>());
+        Shared used =
+                Objects.requireNonNull(
+                        shared.updateAndGet(known ->
+                                known == null || mine.nanos() - known.nanos() > SHARED_NANOS
+                                        ? mine
+                                        : known));
+        try {
+            if (used.equals(mine)) {
+                mine.reading().completeAsync(this::read, Runnable::run);
+            }
+            return used.reading().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private Reading read() {
+        long nanos = System.nanoTime();
+        Instant now = clock.instant();
+        Instant from = now.minus(ChangedMembers.COVERED).minus(LONGEST_COMMIT);
+        Sql both =
+                Sql.of(ENDED)
+                        .with(from, from, from)
+                        .add(" UNION ALL (")
+                        .add(memberChanges.since(from, MAX_CHANGES + 1))
+                        .add(")");
+        List<UUID> sessions = new ArrayList<>();
+        List<ChangedMembers.Change> changes = new ArrayList<>();
+        for (Row row :
+                primary.call(c ->
+                        both.list(
+                                c,
+                                one ->
+                                        new Row(
+                                                Columns.id(one, 1),
+                                                Columns.instantOrNull(one, 2))))) {
+            Instant changedAt = row.changedAt();
+            if (changedAt == null) {
+                sessions.add(row.id());
+            } else {
+                changes.add(new ChangedMembers.Change(row.id(), changedAt));
+            }
+        }
+        return new Reading(nanos, now, sessions, changes);
+    }
+
+    EndedSessionsUpdate withoutMembers(@Nullable Instant since) {
         Instant now = clock.instant();
         Instant oldest = now.minus(keep());
         Instant from = since == null ? oldest : since.minus(LONGEST_COMMIT);

@@ -9,8 +9,6 @@ import com.rechain.dao.user.spaces.delegation.export.DelegationExportOutcome.Exp
 import com.rechain.dao.user.spaces.delegation.export.DelegationExportOutcome.NotYet;
 import com.rechain.dao.user.spaces.delegation.export.DelegationExportOutcome.UnknownSpace;
 import com.rechain.dao.user.spaces.delegation.export.DelegationExportView.Edge;
-import com.rechain.dao.user.spaces.space.SpaceService;
-import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -26,14 +24,11 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class DelegationExportService {
 
-    private final SpaceService spaces;
     private final WeightLedger ledger;
     private final Primary primary;
     private final Clock clock;
 
-    DelegationExportService(
-            SpaceService spaces, WeightLedger ledger, Primary primary, Clock clock) {
-        this.spaces = spaces;
+    DelegationExportService(WeightLedger ledger, Primary primary, Clock clock) {
         this.ledger = ledger;
         this.primary = primary;
         this.clock = clock;
@@ -54,10 +49,9 @@ class DelegationExportService {
         if (!at.isBefore(now)) {
             return new NotYet(now);
         }
-        if (spaces.find(new SpaceKey.ById(spaceId)).isEmpty()) {
+        if (!ledger.settle(spaceId, at)) {
             return new UnknownSpace();
         }
-        ledger.settle(spaceId, at);
         return new Exported(
                 page(spaceId, at, occasion, after == null ? Ids.BEFORE_ALL : after, limit));
     }

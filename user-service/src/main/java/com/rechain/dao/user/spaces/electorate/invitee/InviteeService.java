@@ -27,7 +27,7 @@ public class InviteeService {
             """;
     private static final String MEMBERSHIPS =
             """
-            SELECT m.space_id, m.joined_at, i.id FROM membership m
+            SELECT m.space_id, m.joined_at, i.id, m.role FROM membership m
             LEFT JOIN invitation i FORCE INDEX (ix_invitation_answered_by)
                 ON i.answered_by = m.account_id AND i.space_id = m.space_id AND i.state = 'ACCEPTED'
             WHERE m.account_id = ? AND m.state = 'ACTIVE'\
@@ -50,7 +50,8 @@ public class InviteeService {
      * @param invitationId a personal invitation that the account has accepted; the space is listed
      *     once for each
      */
-    public record JoinedSpace(UUID spaceId, Instant joinedAt, @Nullable UUID invitationId) {}
+    public record JoinedSpace(
+            UUID spaceId, Instant joinedAt, @Nullable UUID invitationId, String role) {}
 
     /**
      * The invitees with weight at a past instant. None of them is in the electorate of that
@@ -84,6 +85,7 @@ public class InviteeService {
                                         new JoinedSpace(
                                                 Columns.id(row, 1),
                                                 Columns.instant(row, 2),
-                                                Columns.idOrNull(row, 3))));
+                                                Columns.idOrNull(row, 3),
+                                                row.getString(4))));
     }
 }

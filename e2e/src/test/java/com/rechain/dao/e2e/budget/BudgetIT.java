@@ -1,0 +1,421 @@
+package com.rechain.dao.e2e.budget;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.client.Reply;
+import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.devstack.fleet.ServiceInstance;
+import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.Platform;
+import com.rechain.dao.e2e.support.Suite;
+import com.rechain.dao.e2e.support.Vote;
+import com.rechain.dao.e2e.support.Waiting;
+import com.rechain.dao.services.ServiceName;
+import com.rechain.dao.test.folder.DaoRoot;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * The budgets of requests, as {@code docs/budgets.md} has them. The counts go to {@code
+ * target/budgets.txt}.
+ */
+@Isolated
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class BudgetIT {
+    private static final Path REPORT = Path.of("target", "budgets.txt");
+    private static final Duration UNSEEN = Duration.ofSeconds(31);
+    private static final Duration IDLE = Duration.ofSeconds(20);
+    private static final String STREAM = "GET /api/v1/proposals/{proposal}/stream";
+
+    private static final List<String> SHARED =
+            List.of(
+                    "GET /api/v1/spaces/{slug}/overview",
+                    "GET /api/v1/spaces/{space}/overview",
+                    "GET /api/v1/proposals?spaceId={space}&sort=newest",
+                    "GET /api/v1/proposals/{proposal}",
+                    "GET /api/v1/proposals/{proposal}/comments?limit=50",
+                    "GET /api/v1/proposals/{proposal}/result",
+                    "GET /api/v1/vote-summaries?{votes}",
+                    "GET /api/v1/users?{people}");
+
+    /** With their statements. */
+    private static final Map<String, Integer> PERSONAL =
+            Map.of(
+                    "GET /api/v1/proposals/{proposal}/ballot/status", 1,
+                    "GET /api/v1/users/me/pending-votes?limit=100", 1,
+                    "GET /api/v1/notifications?limit=1&unread=true", 1,
+                    "GET /api/v1/users/me/spaces", 1,
+                    "GET /api/v1/users/me/vote-overview", 2);
+
+    private static final List<String> OTHERS =
+            List.of(
+                    STREAM,
+                    "PUT /api/v1/proposals/{proposal}/ballot",
+                    "POST /api/v1/proposals/{proposal}/comments",
+                    "POST /api/v1/auth/refresh");
+
+    private final Map<String, String> paths = new HashMap<>();
+    private Club club;
+    private WorkCounter counter;
+    private Work idle;
+
+    /** Each instance has answered three members, who then stay away. */
+    @BeforeAll
+    void aClubThatWasUsed() throws Exception {
+        Files.deleteIfExists(REPORT);
+        club = Club.of(40);
+        Stream.concat(SHARED.stream(), PERSONAL.keySet().stream())
+                .forEach(route -> paths.put(route, club.path(route)));
+        counter = new WorkCounter();
+        // Until the last changes have reached every replica and cache.
+        Waiting.until(
+                () -> count(() -> readEverywhere(SHARED)).about(club.ids()),
+                work -> work.threads() == 0);
+        readEverywhere(PERSONAL.keySet());
+        Thread.sleep(Duration.ofSeconds(3));
+        readEverywhere(paths.keySet());
+        idle = counter.all(() -> Thread.sleep(IDLE));
+        Thread.sleep(UNSEEN.minus(IDLE));
+    }
+
+    @AfterAll
+    void stopCounting() throws Exception {
+        counter.close();
+    }
+
+    @Test
+    @Order(1)
+    void readsThatAllMembersShareTakeNothingButMemory() throws IOException {
+        Work work =
+                count(() ->
+                                SHARED.forEach(route ->
+                                        club.member(0).api().get(paths.get(route)).orFail()))
+                        .about(club.ids());
+
+        report("all shared reads", work);
+        assertThat(
+                        List.of(
+                                work.statements().size(),
+                                work.redis().size(),
+                                (int) work.calls(),
+                                (int) work.threads()))
+                .as("statements, Redis, calls and threads of %s", work)
+                .containsOnly(0);
+    }
+
+    @Test
+    @Order(2)
+    void personalReadsTakeOneOrTwoStatementsOnAReplica() throws IOException {
+        for (Map.Entry<String, Integer> route : new TreeMap<>(PERSONAL).entrySet()) {
+            Work work =
+                    count(() -> club.member(1).api().get(paths.get(route.getKey())).orFail())
+                            .about(club.ids());
+
+            report(route.getKey(), work);
+            assertRead(work, route.getValue());
+        }
+    }
+
+    @Test
+    @Order(3)
+    void theFirstWatcherOfAVoteReadsItsTallyOnAReplica() throws IOException {
+        HttpRequest watch =
+                HttpRequest.newBuilder(Platform.url().resolve(club.path(STREAM)))
+                        .header("Authorization", "Bearer " + club.member(2).accessToken())
+                        .build();
+        HttpClient client = HttpClient.newHttpClient();
+        Work work =
+                count(
+                                () -> {
+                                    try (Stream<String> lines =
+                                            client.send(watch, HttpResponse.BodyHandlers.ofLines())
+                                                    .body()) {
+                                        assertThat(lines.anyMatch(line -> line.startsWith("data:")))
+                                                .isTrue();
+                                    }
+                                })
+                        .about(club.ids());
+        client.shutdownNow();
+
+        report(STREAM, work);
+        assertRead(work, 3);
+    }
+
+    @Test
+    @Order(4)
+    void moreReadersAddNoWorkOnPrimariesOrRedis() throws IOException {
+        Work work =
+                count(
+                                () -> {
+                                    for (int round = 0; round < 3; round++) {
+                                        readEverywhere(paths.keySet());
+                                    }
+                                })
+                        .about(club.ids());
+
+        report("nine visits of every page, on each instance", work);
+        assertThat(List.of(work.onPrimary(), (long) work.redis().size(), work.calls()))
+                .as("%s", work)
+                .containsOnly(0L);
+    }
+
+    @Test
+    @Order(5)
+    void aBallotTakesTenStatementsInFourRoundTrips() throws IOException {
+        SignedIn voter = club.member(0);
+
+        Work work =
+                count(() ->
+                                club.open()
+                                        .cast(voter, Vote.FOR, UUID.randomUUID().toString())
+                                        .orFail())
+                        .about(List.of(voter.id()));
+
+        report("a ballot", work);
+        assertWrite(work, 10, 1);
+        assertThat(work.trips()).as("%s", work).isLessThanOrEqualTo(4);
+        assertThat(work.calls()).isZero();
+    }
+
+    @Test
+    @Order(6)
+    void aCommentTakesTwelveStatementsAndTwoCommits() throws IOException {
+        Work work =
+                count(
+                                () -> {
+                                    once(club.member(1))
+                                            .post(
+                                                    club.open().path() + "/comments",
+                                                    Map.of("body", "I agree."))
+                                            .orFail();
+                                    counter.await("comment.added.v1", "FROM webhook");
+                                    counter.await("comment.added.v1", "DELETE FROM outbox");
+                                })
+                        .without(statement ->
+                                statement.account().startsWith("voting")
+                                        || statement.account().startsWith("users"));
+
+        report("a comment", work);
+        assertWrite(work, 12, 2);
+        assertThat(work.calls()).isZero();
+    }
+
+    @Test
+    @Order(7)
+    void aRefreshTakesOneTransaction() throws IOException {
+        Reply signedIn =
+                Platform.anyone()
+                        .post(
+                                "/api/v1/auth/login",
+                                Map.of(
+                                        "email",
+                                        club.member(3).api().get("/api/v1/users/me").text("email"),
+                                        "password",
+                                        Community.PASSWORD))
+                        .orFail();
+        ApiClient browser =
+                Platform.anyone()
+                        .with("Cookie", signedIn.header("Set-Cookie").split(";", 2)[0])
+                        .with("Sec-Fetch-Site", "same-origin");
+
+        Work work =
+                count(() -> browser.send("POST", "/api/v1/auth/refresh", null).orFail())
+                        .only(statement -> statement.text().contains("refresh_token"));
+
+        report("a refresh", work);
+        assertWrite(work, 9, 1);
+    }
+
+    /** The median, because a timer can fall between two steps and so take them one by one. */
+    @Test
+    @Order(8)
+    void writingAndPublishingUntilAllAreToldTakesEightyStatementsAndEightCommits()
+            throws IOException {
+        List<Work> all =
+                Stream.generate(() -> count(this::publish))
+                        .limit(3)
+                        .sorted(Comparator.comparing(work -> withoutMail(work).statements().size()))
+                        .toList();
+        Work work = withoutMail(all.get(1));
+
+        report("writing and publishing", work);
+        report("the same with 41 mails", all.get(1));
+        assertWrite(work, 80, 8);
+    }
+
+    @Test
+    void aSecondWithoutRequestsTakesTwentyStatements() throws IOException {
+        // As with one instance of each service.
+        double perSecond =
+                idle.statements().stream()
+                                .mapToDouble(statement ->
+                                        1.0
+                                                / Suite.get().fleet().instances().stream()
+                                                        .filter(instance ->
+                                                                instance.service()
+                                                                        .schema()
+                                                                        .filter(schema ->
+                                                                                statement
+                                                                                        .account()
+                                                                                        .startsWith(
+                                                                                                schema
+                                                                                                        .schemaName()))
+                                                                        .isPresent())
+                                                        .count())
+                                .sum()
+                        / IDLE.toSeconds();
+
+        report(
+                "%.1f a second without requests; in %d s".formatted(perSecond, IDLE.toSeconds()),
+                idle);
+        assertThat(perSecond).as("%s", idle).isBetween(1.0, 20.0);
+    }
+
+    @Test
+    void everyRequestOfAVisitHasABudget() throws IOException {
+        Set<String> routes = new HashSet<>();
+        new ObjectMapper()
+                .readTree(DaoRoot.path().resolve("perf/visits/today.json").toFile())
+                .forEach(page ->
+                        page.forEach(wave ->
+                                wave.forEach(
+                                        line -> routes.add(line.asText().replace("once ", "")))));
+
+        assertThat(Stream.of(SHARED, PERSONAL.keySet(), OTHERS).<String>flatMap(Collection::stream))
+                .containsExactlyInAnyOrderElementsOf(routes);
+    }
+
+    private void publish() {
+        SignedIn owner = club.community().owner();
+        String id =
+                once(owner)
+                        .post(
+                                "/api/v1/proposals",
+                                Map.of(
+                                        "spaceId",
+                                        club.community().spaceId(),
+                                        "title",
+                                        "Shall we buy a new boat?",
+                                        "body",
+                                        "The old one leaks, and the yard has made us a good offer.",
+                                        "system",
+                                        "basic",
+                                        "endsAt",
+                                        Instant.now().plus(Duration.ofDays(3)).toString()))
+                        .orFail()
+                        .text("id");
+        once(owner).post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();
+        counter.await("electorate.ready.v1", "DELETE FROM log_queue");
+        counter.await("INTO notification", "UPDATE mail SET state");
+    }
+
+    /**
+     * People are told when their notifications are stored. Mails follow in transactions of their
+     * own.
+     */
+    private static Work withoutMail(Work work) {
+        int told =
+                work.units()
+                        .indexOf(
+                                work.only(statement ->
+                                                statement.text().contains("INTO notification"))
+                                        .units()
+                                        .getFirst());
+        Predicate<Statement> isLog =
+                statement ->
+                        statement.text().matches("(?s).*\\blog_(head|queue|entry|node|key)\\b.*");
+        // Every instance also looks at the log by the clock.
+        Set<String> looks = new HashSet<>();
+        List<List<Statement>> units =
+                IntStream.range(0, work.units().size())
+                        .filter(i ->
+                                i <= told
+                                        || !work.units().get(i).getFirst().onPrimary()
+                                        || work.units().get(i).stream().anyMatch(isLog))
+                        .mapToObj(work.units()::get)
+                        .filter(unit ->
+                                !isLog.test(unit.getFirst())
+                                        || !unit.getFirst().begins("SELECT")
+                                        || looks.add(unit.getFirst().shape()))
+                        .toList();
+        return new Work(units, work.redis(), work.calls(), work.threads());
+    }
+
+    /**
+     * Three members ask every instance of every service, of which all but one service answer 404.
+     */
+    private void readEverywhere(Collection<String> routes) {
+        for (ServiceInstance instance : Suite.get().fleet().instances()) {
+            if (instance.service() != ServiceName.GATEWAY
+                    && instance.service() != ServiceName.MEDIA_SERVICE) {
+                for (int member = 0; member < 3; member++) {
+                    ApiClient api = club.member(member).api().at(URI.create(instance.url()));
+                    routes.forEach(route -> api.get(paths.get(route)));
+                }
+            }
+        }
+    }
+
+    private static ApiClient once(SignedIn caller) {
+        return caller.api().with("Idempotency-Key", UUID.randomUUID().toString());
+    }
+
+    private Work count(WorkCounter.Action action) {
+        try {
+            return counter.of(action);
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void assertRead(Work work, int statements) {
+        assertThat(work.statements()).as("%s", work).hasSizeBetween(1, statements);
+        assertThat(List.of(work.onPrimary(), (long) work.redis().size(), work.calls()))
+                .as("%s", work)
+                .containsOnly(0L);
+    }
+
+    private static void assertWrite(Work work, int statements, int commits) {
+        assertThat(work.statements().size()).as("%s", work).isBetween(1, statements);
+        assertThat(work.commits()).as("%s", work).isBetween(1L, (long) commits);
+    }
+
+    private static void report(String what, Work work) throws IOException {
+        Files.writeString(
+                REPORT,
+                what + ": " + work + "\n\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+}

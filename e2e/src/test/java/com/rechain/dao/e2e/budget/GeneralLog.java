@@ -1,0 +1,65 @@
+package com.rechain.dao.e2e.budget;
+
+import com.rechain.dao.devstack.backing.Database;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the services send to one database server, as the server itself logs it. */
+final class GeneralLog implements AutoCloseable {
+    private static final String READ =
+            """
+            SELECT SUBSTRING_INDEX(user_host, '[', 1), thread_id, CONVERT(argument USING utf8mb4)
+            FROM mysql.general_log
+            WHERE command_type = 'Query' AND user_host REGEXP '^(users|proposals|voting|notifications|media)'\
+            """;
+
+    private final Connection connection;
+    private final boolean isPrimary;
+
+    GeneralLog(Database database, boolean isPrimary) throws SQLException {
+        connection = database.connect();
+        this.isPrimary = isPrimary;
+        run("SET sql_log_bin = 0");
+        run("SET GLOBAL log_output = 'TABLE'");
+        run("SET GLOBAL general_log = ON");
+    }
+
+    void clear() throws SQLException {
+        run("TRUNCATE mysql.general_log");
+    }
+
+    List<Statement> read() throws SQLException {
+        List<Statement> found = new ArrayList<>();
+        try (var select = connection.createStatement();
+                ResultSet row = select.executeQuery(READ)) {
+            while (row.next()) {
+                for (String text : row.getString(3).split(";\n", -1)) {
+                    found.add(
+                            new Statement(
+                                    isPrimary,
+                                    row.getString(1),
+                                    row.getLong(2),
+                                    row.getRow(),
+                                    text.strip()));
+                }
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (connection) {
+            run("SET GLOBAL general_log = OFF");
+        }
+    }
+
+    private void run(String sql) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package com.rechain.dao.platform.security.session;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * All memberships that were changed lately, including those that were committed in the last {@link
+ * #COVERED}.
+ *
+ * @param ageMillis how long before the answer they were read
+ */
+public record ChangedMembers(long ageMillis, List<Change> changes) {
+    /** A caller whose last answer is older than this may have missed a change. */
+    public static final Duration COVERED = Duration.ofSeconds(10);
+
+    public ChangedMembers {
+        changes = List.copyOf(changes);
+    }
+
+    /** One change of one of an account's memberships. */
+    public record Change(UUID accountId, Instant at) {}
+}

@@ -1,0 +1,21 @@
+package com.rechain.dao.platform.cache.spec;
+
+import com.rechain.dao.platform.replica.Versioned;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Loads the values of several keys at once. */
+@FunctionalInterface
+public interface BatchLoader<K, V> {
+    /** The values that exist. They must include every commit up to {@code required}. */
+    Versioned<Map<K, V>> load(List<K> keys, long required);
+
+    /** The same for one key. */
+    default Loader<K, V> single() {
+        return (key, required) -> {
+            Versioned<Map<K, V>> loaded = load(List.of(key), required);
+            return new Versioned<>(loaded.version(), Optional.ofNullable(loaded.value().get(key)));
+        };
+    }
+}

@@ -1,0 +1,12 @@
+package com.rechain.dao.user.identity.session.ended;
+
+import com.rechain.dao.platform.sql.Sql;
+import java.time.Instant;
+
+/** Finds changed memberships, in the statement that finds ended sessions. */
+public interface MemberChangeQuery {
+    /**
+     * A query for the account and the time of up to {@code limit} changes at or after {@code from}.
+     */
+    Sql since(Instant from, int limit);
+}
