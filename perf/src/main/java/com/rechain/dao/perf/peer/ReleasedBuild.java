@@ -17,14 +17,9 @@ import java.util.stream.Stream;
  */
 public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
     /** The commit of the release. */
-    public static final String COMMIT = "18f8414d";
+    public static final String COMMIT = "685fd273";
 
     private static final String FOLDER = "DAO_PERF_RELEASED";
-
-    /** Takes back the options that the services have got since the release. */
-    private static final String JVM_DEFAULTS =
-            "-XX:-UseTransparentHugePages -XX:Tier2InvokeNotifyFreqLog=11"
-                    + " -XX:Tier2BackedgeNotifyFreqLog=14";
 
     /**
      * The checkout that the environment names.
@@ -61,13 +56,10 @@ public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
         return new ReleasedBuild(folder, caches);
     }
 
-    /** Lets the services run with their own caches and options. */
+    /** Lets the services run with their own caches. */
     public FleetSettings asReleased(FleetSettings settings) {
         FleetSettings changed = settings;
-        for (ServiceName service : ServiceName.values()) {
-            // The JVM reads this variable after its command line.
-            changed = changed.withVariable(service, "_JAVA_OPTIONS", JVM_DEFAULTS);
-        }
+
         for (Map.Entry<ServiceName, Path> cache : caches.entrySet()) {
             changed =
                     changed.withJvmOption(

@@ -17,7 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Measures the CPU time of one request after the other, by process. */
+/**
+ * Measures the CPU time of one request after the other, by process, for members of private spaces.
+ */
 final class RouteCosts {
     /** The read with which the others are compared. */
     static final String LIST = "GET /api/v1/proposals?spaceId={space}&sort=newest";
@@ -38,7 +40,7 @@ final class RouteCosts {
 
     private final Platform platform;
     private final List<Person> people;
-    private final Person inPrivate;
+    private final Person inPublic;
     private final OpenLoop generator;
     private final Map<String, Cost> costs = new LinkedHashMap<>();
     private final CpuTime idlePerSecond;
@@ -56,10 +58,10 @@ final class RouteCosts {
             throws InterruptedException {
         this.platform = platform;
         this.generator = generator;
-        people = crowd.stream().filter(person -> !person.space().isPrivate()).toList();
-        inPrivate =
+        people = crowd.stream().filter(person -> person.space().isPrivate()).toList();
+        inPublic =
                 crowd.stream()
-                        .filter(person -> person.space().isPrivate())
+                        .filter(person -> !person.space().isPrivate())
                         .findFirst()
                         .orElseThrow();
         Thread.sleep(AFTERMATH);
@@ -85,9 +87,9 @@ final class RouteCosts {
                     () -> requests(nextPerson(), route).of(line, _ -> {}));
         }
         measure(
-                LIST + ", private",
+                LIST + ", public",
                 READS,
-                () -> requests(inPrivate, LIST).of(Line.parse(LIST), _ -> {}));
+                () -> requests(inPublic, LIST).of(Line.parse(LIST), _ -> {}));
         measure("POST /api/v1/spaces", WRITES, () -> found(nextPerson()));
         Person owner = nextPerson();
         String small =

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * The people of the visits, and what they look at. All are members of one large space, and each of
- * one of five smaller ones with a hundred proposals. The last of these is private.
+ * one of five smaller ones with a hundred proposals. All of these but the first are private.
  *
  * @param everyone the large space
  */
@@ -75,14 +75,14 @@ record Visitors(List<Person> people, Group everyone) {
         new Seeding(stores, System.out).seed(size);
         List<Group> groups =
                 IntStream.rangeClosed(0, SPACES).mapToObj(space -> group(layout, space)).toList();
-        String secret =
-                " SET visibility = 'PRIVATE' WHERE %s = UNHEX('"
-                        + hex(groups.getLast().id())
-                        + "')";
         SeededSessions.open(stores);
-        stores.change(Schema.USERS, "UPDATE space" + secret.formatted("id"));
-        stores.change(Schema.PROPOSALS, "UPDATE space_reference" + secret.formatted("id"));
-        stores.change(Schema.VOTING, "UPDATE space_visibility" + secret.formatted("space_id"));
+        for (Group group : groups.stream().filter(Group::isPrivate).toList()) {
+            String secret =
+                    " SET visibility = 'PRIVATE' WHERE %s = UNHEX('" + hex(group.id()) + "')";
+            stores.change(Schema.USERS, "UPDATE space" + secret.formatted("id"));
+            stores.change(Schema.PROPOSALS, "UPDATE space_reference" + secret.formatted("id"));
+            stores.change(Schema.VOTING, "UPDATE space_visibility" + secret.formatted("space_id"));
+        }
         List<Person> people = new ArrayList<>();
         // Neighbours in the list are in different spaces.
         for (int n = 0; n < PEOPLE; n++) {
@@ -139,7 +139,7 @@ record Visitors(List<Person> people, Group everyone) {
         return new Group(
                 layout.ids().space(space),
                 UserRows.slug(space),
-                space == SPACES,
+                space > 1,
                 IntStream.range(0, layout.members(space))
                         .mapToObj(n -> layout.accountId(space, n))
                         .toList(),

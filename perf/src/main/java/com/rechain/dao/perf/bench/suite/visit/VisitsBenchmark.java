@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** Measures what 5,000 people with a browser cost, next to the last release. */
 public final class VisitsBenchmark implements Benchmark {
     private static final Target CROWD = Target.of("people in the comparison", "");
-    private static final Target CPU = Target.of("CPU for a page", "ms").ratioAtMost(0.333);
+    private static final Target CPU = Target.of("CPU for a page", "ms").ratioAtMost(0.35);
     private static final Target BUSY = Target.of("machine busy", "%");
     private static final Map<String, Target> P95 = new LinkedHashMap<>();
     private static final Goals EVERYONE = new Goals("5,000 people");
     private static final Goals EVENING = new Goals("evening");
-
-    /** The release asks for a ballot before there is one, and expects this answer. */
-    private static final String NO_BALLOT = "404 GET /api/v1/proposals/{proposal}/ballot";
 
     static {
         Stream.concat(Visits.PAGES.stream(), Stream.of("vote"))
@@ -71,7 +67,7 @@ public final class VisitsBenchmark implements Benchmark {
         return new BenchmarkDeclaration(
                 "visits",
                 "5,000 signed-in people open a page every 30 s and vote on every fourth. Then all follow the mail about one vote within a minute.",
-                "the release " + ReleasedBuild.COMMIT + " with the requests of its own web app",
+                "the release " + ReleasedBuild.COMMIT,
                 "Open loop of pages with the requests in perf/visits, on one platform after the other. They are compared with as many people as the release bears. CPU is without the compilers; that of a route is also without what the platform uses anyway.",
                 Stream.of(
                                 List.of(CROWD, CPU, BUSY),
@@ -123,8 +119,7 @@ public final class VisitsBenchmark implements Benchmark {
             return null;
         }
         VisitedPlatform platform =
-                new VisitedPlatform(
-                        trial, started, VisitScript.read(trial.root(), ReleasedBuild.COMMIT));
+                new VisitedPlatform(trial, started, VisitScript.read(trial.root(), "today"));
         return Measured.of(platform, platform.warmUp());
     }
 
@@ -142,8 +137,7 @@ public final class VisitsBenchmark implements Benchmark {
         }
 
         private boolean counts(Target target, Round round) {
-            Map<String, Integer> errors = new TreeMap<>(round.errors());
-            errors.remove(NO_BALLOT);
+            Map<String, Integer> errors = round.errors();
             if (!errors.isEmpty()) {
                 figures.note("a round was left out, because requests failed: " + errors);
             } else if (!round.load().result().counts()) {

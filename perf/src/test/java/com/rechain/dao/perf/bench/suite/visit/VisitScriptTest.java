@@ -3,17 +3,14 @@ package com.rechain.dao.perf.bench.suite.visit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.perf.bench.suite.visit.VisitScript.Line;
-import com.rechain.dao.perf.peer.ReleasedBuild;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 class VisitScriptTest {
-    @ParameterizedTest
-    @ValueSource(strings = {"today", ReleasedBuild.COMMIT})
-    void everyStepHasRequestsAndOnlyANewTabRefreshes(String name) throws IOException {
-        VisitScript script = VisitScript.read(Path.of(".."), name);
+    @Test
+    void everyStepHasRequestsAndOnlyANewTabRefreshes() throws IOException {
+        VisitScript script = VisitScript.read(Path.of(".."), "today");
         Line refresh = new Line(true, "POST", BrowserRequests.REFRESH);
 
         assertThat(script.steps())
