@@ -37,7 +37,7 @@ class ShardRoutes {
     private static final Map<Pattern, String> ACROSS =
             Map.of(
                     Pattern.compile(
-                            "SELECT (proposal_id(, \\w+)*|EXISTS \\(SELECT .*) FROM (box|electorate|secret_election) WHERE .*(state =|due_at <=) .*"),
+                            "SELECT EXISTS .* AS due_\\d+|SELECT proposal_id(, \\w+)* FROM (box|electorate|secret_election) WHERE .*(state =|due_at <=) .*"),
                     "schedulers look for what is due; each find is then taken by its key",
                     Pattern.compile("SELECT .* FROM tally_counter \\w+ LEFT JOIN .*"),
                     "the sweep looks for tallies that were not announced; each is then announced by its key",
