@@ -5592,7 +5592,9 @@ export interface operations {
     getSpaceOverview: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                "If-None-Match"?: string;
+            };
             path: {
                 idOrSlug: string;
             };
