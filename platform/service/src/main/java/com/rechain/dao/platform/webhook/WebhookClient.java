@@ -73,9 +73,10 @@ public final class WebhookClient implements AutoCloseable {
                     .compose(request -> {
                         webhook.headers().forEach(request::putHeader);
                         sign(request.headers(), webhook);
-                        return request.send(Buffer.buffer(webhook.body()));
+                        // Here, on the event loop: the calling thread may be too late for the body.
+                        return request.send(Buffer.buffer(webhook.body()))
+                                .compose(WebhookClient::result);
                     })
-                    .compose(WebhookClient::result)
                     .toCompletionStage()
                     .toCompletableFuture()
                     .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
