@@ -20,6 +20,7 @@ final class ActiveUsers {
         this.clock = clock;
         this.signedIn =
                 Caffeine.newBuilder()
+                        .executor(Runnable::run)
                         .maximumSize(max)
                         .expireAfter(Expiry.writing((UUID _, Instant end) -> timeUntil(end)))
                         .ticker(() -> Duration.between(Instant.EPOCH, clock.instant()).toNanos())

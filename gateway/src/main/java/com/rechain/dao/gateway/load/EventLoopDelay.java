@@ -21,7 +21,7 @@ public final class EventLoopDelay {
     private long due;
     private long timer;
     private int probes;
-    private long shortest = Long.MAX_VALUE;
+
     private int rejected;
     private boolean measuring;
     private boolean requested;
@@ -36,14 +36,14 @@ public final class EventLoopDelay {
         requested = true;
         if (!measuring) {
             measuring = true;
-            scheduleProbe();
+            scheduleProbe(PROBE_MILLIS);
         }
     }
 
-    private void scheduleProbe() {
-        due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PROBE_MILLIS);
+    private void scheduleProbe(long millis) {
+        due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         // Not a periodic timer: that one makes up for missed runs, which would hide the delay.
-        timer = vertx.setTimer(PROBE_MILLIS, _ -> probe());
+        timer = vertx.setTimer(millis, _ -> probe());
     }
 
     public void stop() {
@@ -56,24 +56,28 @@ public final class EventLoopDelay {
     }
 
     private void probe() {
-        delayed(Math.max(0, System.nanoTime() - due));
+        long pause = delayed(Math.max(0, System.nanoTime() - due));
         if (probes == 0) {
             measuring = requested || rejected > 0;
             requested = false;
         }
         if (measuring) {
-            scheduleProbe();
+            scheduleProbe(pause);
         }
     }
 
-    /** Records that a timer ran {@code nanos} late. */
-    void delayed(long nanos) {
-        shortest = Math.min(shortest, nanos);
-        if (++probes == PROBES) {
-            int next = shortest > targetNanos ? rejected + 1 : rejected - 1;
-            rejected = Math.max(0, Math.min(Priority.VOTE.ordinal(), next));
-            probes = 0;
-            shortest = Long.MAX_VALUE;
+    /**
+     * Records that a timer ran {@code nanos} late. Returns the milliseconds until the next probe:
+     * after a punctual one, the rest of the interval needs none.
+     */
+    long delayed(long nanos) {
+        boolean isLate = nanos > targetNanos;
+        int remaining = PROBES - ++probes;
+        if (isLate && remaining > 0) {
+            return PROBE_MILLIS;
         }
+        rejected = Math.clamp(isLate ? rejected + 1 : rejected - 1, 0, Priority.VOTE.ordinal());
+        probes = 0;
+        return (remaining + 1) * PROBE_MILLIS;
     }
 }

@@ -50,9 +50,17 @@ class EventLoopDelayTest {
         assertThat(delay.rejects(Priority.EXPORT)).isFalse();
     }
 
+    @Test
+    void aPunctualProbeIsTheLastOfItsInterval() {
+        assertThat(delay.delayed(0)).isEqualTo(100);
+        assertThat(delay.delayed(2 * TARGET)).isEqualTo(10);
+        assertThat(delay.delayed(0)).isEqualTo(90);
+    }
+
     private void interval(long nanos) {
-        for (int i = 0; i < 10; i++) {
-            delay.delayed(nanos);
+        long millis = 0;
+        while (millis < 100) {
+            millis += delay.delayed(nanos);
         }
     }
 }

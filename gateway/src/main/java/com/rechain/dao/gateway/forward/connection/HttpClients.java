@@ -77,6 +77,8 @@ public final class HttpClients {
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setReadIdleTimeout((int) readIdle)
                 .setMaxHeaderSize(64 * 1024)
+                // Each chunk is a write to the caller.
+                .setMaxChunkSize(64 * 1024)
                 .setDecoderInitialBufferSize(512)
                 .setTcpNoDelay(true);
     }
