@@ -85,9 +85,27 @@ public class EventDispatcher {
         }
     }
 
+    /**
+     * Skips a record that is an event without a handler. Returns false if it needs {@link
+     * #dispatch}. Never blocks.
+     */
+    boolean skip(ConsumerRecord<String, String> record) {
+        try {
+            Event event = Event.from(record);
+            if (handledVersions.containsKey(event.name())) {
+                return false;
+            }
+            TraceStep step = resume(event);
+            step.note("dao.event.outcome", "passed over");
+            step.end();
+            return true;
+        } catch (PoisonEventException _) {
+            return false;
+        }
+    }
+
     private void dispatch(Event event) throws InterruptedException {
-        TraceStep step = tracing.resume(event.type(), SpanKind.CONSUMER, event.traceparent());
-        step.note("messaging.system", "kafka");
+        TraceStep step = resume(event);
         try {
             dispatch(event, step);
         } catch (RuntimeException e) {
@@ -158,5 +176,11 @@ public class EventDispatcher {
         if (known != null) {
             throw new PoisonEventException(event.type() + " is not known here, only " + known);
         }
+    }
+
+    private TraceStep resume(Event event) {
+        TraceStep step = tracing.resume(event.type(), SpanKind.CONSUMER, event.traceparent());
+        step.note("messaging.system", "kafka");
+        return step;
     }
 }

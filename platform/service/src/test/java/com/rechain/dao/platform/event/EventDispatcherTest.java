@@ -1,6 +1,7 @@
 package com.rechain.dao.platform.event;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,9 +11,12 @@ import com.rechain.dao.platform.telemetry.Tracing;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class EventDispatcherTest {
@@ -31,6 +35,28 @@ class EventDispatcherTest {
         assertThatThrownBy(() -> dispatcher.dispatch(record("note.written.v2")))
                 .isInstanceOf(PoisonEventException.class)
                 .hasMessage("note.written.v2 is not known here, only note.written.v1");
+    }
+
+    @Test
+    void aPolledBatchKeepsHandledEventsPoisonAndItsLastOffset() {
+        TopicPartition partition = new TopicPartition("t", 0);
+        List<ConsumerRecord<String, String>> polled =
+                List.of(
+                        record("thing.unknown.v1", 0),
+                        record("note.written.v1", 1),
+                        record("note.written.v2", 2),
+                        new ConsumerRecord<>("t", 0, 3, "no event", ""),
+                        record("thing.unknown.v1", 4),
+                        record("thing.unknown.v1", 5));
+
+        var kept =
+                UnhandledEventFilter.without(
+                        new ConsumerRecords<>(Map.of(partition, polled), Map.of()),
+                        dispatcher::skip);
+
+        assertThat(kept.records(partition))
+                .extracting(ConsumerRecord::offset)
+                .containsExactly(1L, 2L, 3L, 5L);
     }
 
     @Test
@@ -74,8 +100,12 @@ class EventDispatcherTest {
     }
 
     private static ConsumerRecord<String, String> record(String type) {
+        return record(type, 0);
+    }
+
+    private static ConsumerRecord<String, String> record(String type, long offset) {
         ConsumerRecord<String, String> record =
-                new ConsumerRecord<>("t", 0, 0, UUID.randomUUID().toString(), "{}");
+                new ConsumerRecord<>("t", 0, offset, UUID.randomUUID().toString(), "{}");
         record.headers()
                 .add("event-id", UUID.randomUUID().toString().getBytes(UTF_8))
                 .add("event-type", type.getBytes(UTF_8))
