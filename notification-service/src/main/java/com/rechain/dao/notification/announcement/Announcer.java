@@ -11,6 +11,7 @@ import com.rechain.dao.notification.preference.Timing;
 import com.rechain.dao.notification.recipient.Electorates;
 import com.rechain.dao.notification.recipient.MentionedPeople;
 import com.rechain.dao.notification.recipient.RecipientPage;
+import com.rechain.dao.platform.http.RequestPace;
 import com.rechain.dao.platform.replica.monitor.ReplicaPace;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -37,6 +38,7 @@ public class Announcer {
     private final Preferences preferences;
     private final NotificationConfig.Announcements config;
     private final ReplicaPace pace;
+    private final RequestPace requests;
     private final Clock clock;
 
     Announcer(
@@ -48,6 +50,7 @@ public class Announcer {
             Preferences preferences,
             NotificationConfig config,
             ReplicaPace pace,
+            RequestPace requests,
             Clock clock) {
         this.announcements = announcements;
         this.proposals = proposals;
@@ -57,6 +60,7 @@ public class Announcer {
         this.preferences = preferences;
         this.config = config.announcements();
         this.pace = pace;
+        this.requests = requests;
         this.clock = clock;
     }
 
@@ -70,7 +74,10 @@ public class Announcer {
             Optional<Announcement> next = announcements.lease(announcement);
             while (next.isPresent()) {
                 next = tellPage(next.get());
-                next.ifPresent(_ -> pace.awaitReplica());
+                if (next.isPresent()) {
+                    pace.awaitReplica();
+                    requests.yieldToRequests();
+                }
             }
         }
         return due.size() == AT_ONCE;

@@ -9,6 +9,7 @@ import com.rechain.dao.notification.mail.render.ComposeOutcome;
 import com.rechain.dao.notification.mail.render.MailComposer;
 import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.notification.mail.smtp.MailSender;
+import com.rechain.dao.platform.http.RequestPace;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -51,6 +52,7 @@ class MailDispatch {
     private final MailComposer composer;
     private final MailSender sender;
     private final MailConfig config;
+    private final RequestPace requests;
     private final Clock clock;
     private final Semaphore connections;
     private final int batch;
@@ -63,11 +65,13 @@ class MailDispatch {
             MailComposer composer,
             MailSender sender,
             MailConfig config,
+            RequestPace requests,
             Clock clock) {
         this.queue = queue;
         this.composer = composer;
         this.sender = sender;
         this.config = config;
+        this.requests = requests;
         this.clock = clock;
         this.connections = new Semaphore(config.connections(), true);
         this.batch = Math.min(config.batch(), CLAIMED_PER_CONNECTION * config.connections());
@@ -126,6 +130,7 @@ class MailDispatch {
         SendAttempt attempt = new SendAttempt(mail, queue, connections);
         attempt.acquireConnection();
         try {
+            requests.yieldToRequests();
             MailResult result =
                     pauses.get() == pausesBefore
                             ? sender.send(mail.id(), rendered, attempt)
