@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.ballot.secret;
 
+import com.rechain.dao.platform.failure.RetryLog;
 import com.rechain.dao.platform.ready.Activity;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.voting.secret.SecretElectionRows;
@@ -12,12 +13,15 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * Keeps a box from being closed while this instance checks ballots that it has received in time.
  */
 @ApplicationScoped
 class LastBallots {
+    private static final Logger LOG = Logger.getLogger(LastBallots.class);
+
     /** It begins so long before the end, so that one late round does no harm. */
     private static final Duration AHEAD = Duration.ofSeconds(2);
 
@@ -64,9 +68,18 @@ class LastBallots {
             activity.note();
             Instant now = clock.instant();
             if (now.plus(AHEAD).isAfter(ballots.endsAt())) {
-                primary.call(connection ->
-                        SecretElectionRows.noteChecking(connection, proposalId, now.plus(HOLD)));
+                hold(proposalId, now.plus(HOLD));
             }
         });
+    }
+
+    /** A failure, as of one shard, must not let the other boxes close. */
+    private void hold(UUID proposalId, Instant until) {
+        try {
+            primary.call(
+                    connection -> SecretElectionRows.noteChecking(connection, proposalId, until));
+        } catch (RuntimeException e) {
+            RetryLog.failedTo("keep the box of " + proposalId + " open", LOG, e);
+        }
     }
 }
