@@ -63,7 +63,7 @@ public final class BoxRows {
 
     /** Rules by their text. Most votes of a space have the same, and lists read many at once. */
     private static final Cache<String, Rules> RULES =
-            Caffeine.newBuilder().maximumSize(1_000).build();
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(1_000).build();
 
     private BoxRows() {}
 

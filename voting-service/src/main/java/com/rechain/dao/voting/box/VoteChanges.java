@@ -10,6 +10,7 @@ import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -34,6 +35,7 @@ public class VoteChanges {
     /** When each vote last changed, for as long as something from before may be kept in memory. */
     private final Cache<String, Long> changes =
             Caffeine.newBuilder()
+                    .executor(Runnable::run)
                     .expireAfterWrite(AnnouncementLease.LONGEST_KEPT.plusMinutes(1))
                     .build();
 
@@ -80,22 +82,20 @@ public class VoteChanges {
     }
 
     private void announce() {
+        Map<String, Long> versions = new HashMap<>();
         for (UUID proposalId : unannounced.keySet()) {
             Long version = unannounced.remove(proposalId);
             if (version != null) {
-                announce(proposalId, version);
+                versions.put(tag(proposalId), version);
             }
         }
-    }
-
-    private void announce(UUID proposalId, long version) {
         try {
-            caches.announce(version, tag(proposalId));
+            caches.announce(versions);
         } catch (RuntimeException e) {
             // An exception that leaves this method would end the schedule.
             LOG.warnf(
-                    "Failed to announce new ballots on %s; the next ones are announced: %s",
-                    proposalId, e.toString());
+                    "Failed to announce new ballots; the next ones are announced: %s",
+                    e.toString());
         }
     }
 }

@@ -2,9 +2,11 @@ package com.rechain.dao.voting.stream;
 
 import com.rechain.dao.platform.auth.Caller;
 import com.rechain.dao.platform.auth.CallerCheck;
+import com.rechain.dao.platform.member.Memberships;
 import com.rechain.dao.voting.electorate.BoxAccess;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -28,9 +30,11 @@ public class EventDelivery {
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private final BoxAccess access;
+    private final Memberships members;
     private final CallerCheck callers;
 
-    EventDelivery(BoxAccess access, CallerCheck callers) {
+    EventDelivery(BoxAccess access, Memberships members, CallerCheck callers) {
+        this.members = members;
         this.access = access;
         this.callers = callers;
     }
@@ -46,12 +50,28 @@ public class EventDelivery {
             feed.viewers().forEach(viewer -> viewer.offer(event));
             return;
         }
+        List<StreamSubscriber> unknown = new ArrayList<>();
+        for (StreamSubscriber viewer : feed.viewers()) {
+            if (userId(viewer)
+                    .filter(user -> members.isKnownMember(feed.box().spaceId(), user))
+                    .isPresent()) {
+                viewer.offer(event);
+            } else {
+                unknown.add(viewer);
+            }
+        }
+        if (!unknown.isEmpty()) {
+            checkAll(proposalId, unknown, event);
+        }
+    }
+
+    private void checkAll(UUID proposalId, List<StreamSubscriber> viewers, TallyEvent event) {
         List<? extends Future<?>> checked;
         // Closing the threads waits for all checks.
         try (ExecutorService checks =
                 Executors.newFixedThreadPool(CHECKS, Thread.ofVirtual().factory())) {
             checked =
-                    feed.viewers().stream()
+                    viewers.stream()
                             .map(viewer -> checks.submit(() -> check(proposalId, viewer, event)))
                             .toList();
         }
@@ -63,11 +83,14 @@ public class EventDelivery {
     }
 
     private void check(UUID proposalId, StreamSubscriber viewer, TallyEvent event) {
-        Optional<UUID> userId = viewer.caller().filter(callers::isSignedIn).map(Caller::userId);
-        if (access.find(proposalId, userId).isPresent()) {
+        if (access.find(proposalId, userId(viewer)).isPresent()) {
             viewer.offer(event);
         } else {
             viewer.end(SOON);
         }
+    }
+
+    private Optional<UUID> userId(StreamSubscriber viewer) {
+        return viewer.caller().filter(callers::isSignedIn).map(Caller::userId);
     }
 }

@@ -11,6 +11,8 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -27,7 +29,8 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class LiveVotes {
     private static final Logger LOG = Logger.getLogger(LiveVotes.class);
-    private static final long LOOK_EVERY_MILLIS = 50;
+    private static final long LOOK_EVERY_MILLIS = 100;
+    private static final int READ_TOGETHER = 50;
 
     /** Each reader uses one database connection at a time. */
     private static final int READERS = 2;
@@ -132,14 +135,28 @@ public class LiveVotes {
             activity.note();
         }
         long now = System.nanoTime();
+        List<VoteFeed> due = new ArrayList<>();
         for (VoteFeed feed : feeds.values()) {
             if (feed.isAbandoned(now)) {
                 feeds.computeIfPresent(
                         key(feed.box()), (_, known) -> known.isAbandoned(now) ? null : known);
             } else if (feed.pace().begins(now)) {
-                readers.execute(() -> update(feed));
+                due.add(feed);
             }
         }
+        for (int from = 0; from < due.size(); from += READ_TOGETHER) {
+            List<VoteFeed> some = due.subList(from, Math.min(due.size(), from + READ_TOGETHER));
+            readers.execute(() -> updateAll(some));
+        }
+    }
+
+    private void updateAll(List<VoteFeed> due) {
+        try {
+            events.prefetch(due.stream().map(feed -> feed.box().proposalId()).toList());
+        } catch (RuntimeException e) {
+            LOG.debugf("Failed to read tallies together; reading each alone: %s", e.toString());
+        }
+        due.forEach(feed -> readers.execute(() -> update(feed)));
     }
 
     private void update(VoteFeed feed) {

@@ -11,12 +11,14 @@ import com.rechain.dao.platform.response.ResponseCacheFactory;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.summary.SharedSummaries;
 import com.rechain.dao.voting.tally.TallyReading;
 import com.rechain.dao.voting.tally.TallyService;
 import io.vertx.core.buffer.Buffer;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -26,6 +28,7 @@ public class TallyEvents {
     private static final int MAX_RUNNING = 2_000;
 
     private final TallyService tallies;
+    private final SharedSummaries summaries;
     private final ResponseCacheFactory json;
     private final VoteChanges changes;
     private final Announcements announcements;
@@ -37,12 +40,14 @@ public class TallyEvents {
      */
     private final Cache<UUID, Running> running =
             Caffeine.newBuilder()
+                    .executor(Runnable::run)
                     .maximumSize(MAX_RUNNING)
                     .expireAfterWrite(AnnouncementLease.LONGEST_KEPT)
                     .build();
 
     TallyEvents(
             TallyService tallies,
+            SharedSummaries summaries,
             ResponseCacheFactory json,
             VoteChanges changes,
             Announcements announcements,
@@ -51,6 +56,7 @@ public class TallyEvents {
         this.announcements = announcements;
         this.changes = changes;
         this.tallies = tallies;
+        this.summaries = summaries;
         this.json = json;
     }
 
@@ -71,10 +77,32 @@ public class TallyEvents {
                 && clock.instant().isBefore(held.endsAt())) {
             return held.event();
         }
-        TallyReading read = tallies.readFromReplica(box, Math.max(required, changedAt));
+        return keep(tallies.readFromReplica(box, Math.max(required, changedAt)));
+    }
+
+    /**
+     * Reads the running votes with new ballots together, so that {@link #read} finds them in
+     * memory.
+     */
+    void prefetch(List<UUID> proposalIds) {
+        long completeSince = announcements.lease().completeSince();
+        List<UUID> changed = proposalIds.stream().filter(this::hasChanged).toList();
+        if (completeSince != Long.MAX_VALUE && !changed.isEmpty()) {
+            long required =
+                    changed.stream().mapToLong(changes::changedAt).reduce(completeSince, Math::max);
+            summaries.readTallies(changed, required).forEach(this::keep);
+        }
+    }
+
+    private boolean hasChanged(UUID proposalId) {
+        Running held = running.getIfPresent(proposalId);
+        return held != null && held.event().version() <= changes.changedAt(proposalId);
+    }
+
+    private TallyEvent keep(TallyReading read) {
         TallyEvent event = event(read);
         if (read.view().state().equals(Phase.ACTIVE.name())) {
-            running.put(box.proposalId(), new Running(event, read.view().endsAt()));
+            running.put(read.view().proposalId(), new Running(event, read.view().endsAt()));
         }
         return event;
     }

@@ -27,6 +27,7 @@ class OwnBallots {
 
     private final Cache<UUID, Known> known =
             Caffeine.newBuilder()
+                    .executor(Runnable::run)
                     .maximumWeight(MAX_ANSWERS)
                     .<UUID, Known>weigher((_, one) -> 10 + one.voted().size())
                     .expireAfterWrite(AnnouncementLease.LONGEST_KEPT)

@@ -10,12 +10,14 @@ import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.platform.replica.Versioned;
 import com.rechain.dao.platform.replica.freshness.Freshness;
+import com.rechain.dao.platform.time.Micros;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.summary.ListedVote.Source;
 import com.rechain.dao.voting.tally.CounterBatch;
 import com.rechain.dao.voting.tally.TallyConfig;
+import com.rechain.dao.voting.tally.TallyReading;
 import com.rechain.dao.voting.tally.TallyService;
 import com.rechain.dao.voting.tally.TallyView;
 import io.quarkus.runtime.Startup;
@@ -27,6 +29,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Startup
 @ApplicationScoped
-class SharedSummaries {
+public class SharedSummaries {
     private static final long RELOAD_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Duration TTL = Duration.ofSeconds(1);
     private static final int BYTES = 1_500;
@@ -108,6 +111,32 @@ class SharedSummaries {
                 .values();
     }
 
+    /**
+     * Reads the tallies of running votes together, and renews their summaries. Leaves out those
+     * that need more than their counters.
+     */
+    public List<TallyReading> readTallies(List<UUID> ids, long required) {
+        Instant now = clock.instant();
+        Versioned<Figures> read = reads.read(required, connection -> figures(connection, ids, now));
+        Instant asOf = Micros.toInstant(read.version());
+        List<TallyReading> readings = new ArrayList<>();
+        for (ListedVote vote : read.value().votes()) {
+            if (vote.sourceAt(now) == Source.COUNTERS) {
+                TallyView view =
+                        read.value()
+                                .counters()
+                                .tally(vote.box(), vote.status(), vote.eligible(), asOf, now);
+                readings.add(new TallyReading(view, read.version(), false));
+                authors.known(vote.id())
+                        .map(author ->
+                                new Versioned<>(
+                                        read.version(), summarized(vote, author, read, now)))
+                        .ifPresent(summary -> cache.keep(vote.id(), summary));
+            }
+        }
+        return readings;
+    }
+
     private boolean isUsable(CacheEntry<Summarized> entry, Instant now) {
         Summarized held = entry.find().orElseThrow();
 
@@ -122,27 +151,26 @@ class SharedSummaries {
         List<ListedVote> votes = read.value().votes();
         Map<UUID, UUID> authorIds = authors.find(votes.stream().map(ListedVote::id).toList());
         Map<UUID, Summarized> found = new HashMap<>();
-        for (ListedVote vote : votes) {
-            VoteSummary summary =
-                    new VoteSummary(
-                            vote.id(),
-                            authorIds.get(vote.id()),
-                            vote.status().nameAt(now),
-                            false,
-                            vote.isHidden(),
-                            standing(vote, read.value(), now));
-            long asOf =
-                    read.version()
-                            - (vote.sourceAt(now) == Source.CACHED_TALLY ? oldestTallyMicros : 0);
-            found.put(
-                    vote.id(),
-                    new Summarized(
-                            vote.box(),
-                            summary,
-                            asOf,
-                            summary.authorId() == null ? now : vote.steadyUntil(now)));
-        }
+        votes.forEach(vote ->
+                found.put(vote.id(), summarized(vote, authorIds.get(vote.id()), read, now)));
         return new Versioned<>(read.version(), found);
+    }
+
+    private Summarized summarized(
+            ListedVote vote, @Nullable UUID authorId, Versioned<Figures> read, Instant now) {
+        VoteSummary summary =
+                new VoteSummary(
+                        vote.id(),
+                        authorId,
+                        vote.status().nameAt(now),
+                        false,
+                        vote.isHidden(),
+                        standing(vote, read.value(), now));
+        long asOf =
+                read.version()
+                        - (vote.sourceAt(now) == Source.CACHED_TALLY ? oldestTallyMicros : 0);
+        return new Summarized(
+                vote.box(), summary, asOf, authorId == null ? now : vote.steadyUntil(now));
     }
 
     private static Figures figures(Connection connection, List<UUID> ids, Instant now)
@@ -169,7 +197,7 @@ class SharedSummaries {
             case NONE -> null;
             case COUNTERS ->
                     VoteStanding.ofTally(
-                            figures.counters().tally(box, vote.status(), vote.eligible(), now),
+                            figures.counters().tally(box, vote.status(), vote.eligible(), now, now),
                             voters);
             case CACHED_TALLY -> VoteStanding.ofTally(cachedTally(box), voters);
             case RESULT ->

@@ -6,6 +6,7 @@ import com.rechain.dao.voting.proposal.ProposalTitlesClient;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -17,7 +18,7 @@ public class VoteAuthors {
     private static final int MAX_PROPOSALS = 50_000;
 
     private final Cache<UUID, UUID> authors =
-            Caffeine.newBuilder().maximumSize(MAX_PROPOSALS).build();
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_PROPOSALS).build();
     private final ProposalTitlesClient proposals;
 
     VoteAuthors(ProposalTitlesClient proposals) {
@@ -27,5 +28,10 @@ public class VoteAuthors {
     /** Authors by proposal. While proposal-service is down, only those in the cache. */
     Map<UUID, UUID> find(List<UUID> proposalIds) {
         return authors.getAll(proposalIds, missing -> proposals.authors(List.copyOf(missing)));
+    }
+
+    /** The author, if it is in the cache. */
+    Optional<UUID> known(UUID proposalId) {
+        return Optional.ofNullable(authors.getIfPresent(proposalId));
     }
 }

@@ -28,8 +28,7 @@ final class AnnouncementRows {
             UPDATE tally_announcement SET announced_at = ?, fingerprint = ?
             WHERE proposal_id = ? AND announced_at <= ? AND fingerprint <> ?\
             """;
-    private static final String LAST =
-            "SELECT fingerprint FROM tally_announcement WHERE proposal_id = ?";
+
     // The counters and the last announced fingerprint of many proposals.
     private static final String STANDING =
             """
@@ -50,29 +49,17 @@ final class AnnouncementRows {
     }
 
     /**
-     * Claims the announcement of a tally whose row is locked. Returns false if this fingerprint was
-     * announced already, or the last announcement is too recent.
+     * Claims the announcement of a tally whose row is locked. It changes no row if these counters
+     * were announced already, or the last announcement is too recent.
      */
-    static boolean claim(
-            Connection connection,
-            UUID proposalId,
-            byte[] fingerprint,
-            Instant now,
-            Instant lastBefore)
-            throws SQLException {
-
-        try (PreparedStatement claim = connection.prepareStatement(CLAIM)) {
-            Columns.set(claim, 1, now);
-            claim.setBytes(2, fingerprint);
-            Columns.set(claim, 3, proposalId);
-            Columns.set(claim, 4, lastBefore);
-            claim.setBytes(5, fingerprint);
-            return claim.executeUpdate() == 1;
-        }
+    static Sql claiming(
+            UUID proposalId, Map<String, Count> counters, Instant now, Instant lastBefore) {
+        byte[] fingerprint = fingerprint(counters);
+        return Sql.of(CLAIM).with(now, fingerprint, proposalId, lastBefore, fingerprint);
     }
 
     /** A hash of a tally's counters, which does not depend on their order. */
-    static byte[] fingerprint(Map<String, Count> counters) {
+    private static byte[] fingerprint(Map<String, Count> counters) {
         return Sha256.of(new TreeMap<>(counters).toString().getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -120,17 +107,6 @@ final class AnnouncementRows {
 
         boolean isUnannounced() {
             return !counters.isEmpty() && !Arrays.equals(fingerprint(counters), announced);
-        }
-    }
-
-    /** Whether this fingerprint was the last one announced. */
-    static boolean isAnnounced(Connection connection, UUID proposalId, byte[] fingerprint)
-            throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(LAST)) {
-            Columns.set(select, 1, proposalId);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() && Arrays.equals(fingerprint, row.getBytes(1));
-            }
         }
     }
 }

@@ -45,8 +45,10 @@ public final class CounterBatch {
     }
 
     /** The running tally of one of the votes, as the tally route computes it. */
-    public TallyView tally(Box box, BoxStatus status, Eligible eligible, Instant now) {
-        return TallyView.of(box, new TallySnapshot(status, running(box), eligible, null), now, now);
+    public TallyView tally(
+            Box box, BoxStatus status, Eligible eligible, Instant asOf, Instant now) {
+        return TallyView.of(
+                box, new TallySnapshot(status, running(box), eligible, null), asOf, now);
     }
 
     Tally running(Box box) {

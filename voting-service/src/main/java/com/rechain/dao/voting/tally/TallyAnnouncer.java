@@ -6,6 +6,7 @@ import com.rechain.dao.platform.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.event.outbox.OutboxRows;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.ShardSlot;
+import com.rechain.dao.platform.sql.Sql;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
@@ -134,25 +135,43 @@ public class TallyAnnouncer {
         List<UUID> ids = shown.stream().map(Box::proposalId).toList();
         AnnouncementRows.lock(connection, ids);
         CounterBatch counters = CounterBatch.read(connection, ids);
+        List<Counted> tallies =
+                shown.stream()
+                        .map(box -> new Counted(box, counters.running(box)))
+                        .filter(one -> !one.tally().counters().isEmpty())
+                        .toList();
+        List<UUID> refused = tallies.isEmpty() ? List.of() : claimAndInsert(connection, tallies);
+        return refused.isEmpty() ? refused : AnnouncementRows.unannounced(connection, refused);
+    }
+
+    /** Claims all in one round trip. Returns the votes whose claim was refused. */
+    private List<UUID> claimAndInsert(Connection connection, List<Counted> tallies)
+            throws SQLException {
         Instant now = clock.instant();
+        Instant lastBefore = now.minus(config.announceEvery());
+        int[] claimed =
+                Sql.updateAll(
+                        connection,
+                        tallies.stream().map(one -> one.claim(now, lastBefore)).toList());
         List<OutboxMessage> events = new ArrayList<>();
-        List<UUID> tooSoon = new ArrayList<>();
-        for (Box box : shown) {
-            Tally tally = counters.running(box);
-            if (tally.counters().isEmpty()) {
-                continue;
-            }
-            UUID id = box.proposalId();
-            byte[] fingerprint = AnnouncementRows.fingerprint(tally.counters());
-            if (AnnouncementRows.claim(
-                    connection, id, fingerprint, now, now.minus(config.announceEvery()))) {
-                events.add(outbox.message(TallyUpdated.TYPE, id, TallyUpdated.of(box, tally, now)));
-            } else if (!AnnouncementRows.isAnnounced(connection, id, fingerprint)) {
-                tooSoon.add(id);
+        List<UUID> refused = new ArrayList<>();
+        for (int i = 0; i < claimed.length; i++) {
+            Box box = tallies.get(i).box();
+            if (claimed[i] == 1) {
+                TallyUpdated update = TallyUpdated.of(box, tallies.get(i).tally(), now);
+                events.add(outbox.message(TallyUpdated.TYPE, box.proposalId(), update));
+            } else {
+                refused.add(box.proposalId());
             }
         }
         // Like the events of ballots, they wait for the relay's next batch.
         OutboxRows.insert(connection, events);
-        return tooSoon;
+        return refused;
+    }
+
+    private record Counted(Box box, Tally tally) {
+        Sql claim(Instant now, Instant lastBefore) {
+            return AnnouncementRows.claiming(box.proposalId(), tally.counters(), now, lastBefore);
+        }
     }
 }

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.stream;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.platform.replica.ReplicaReads;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.EventStream;
@@ -11,9 +12,14 @@ import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.summary.SharedSummaries;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
+import com.rechain.dao.voting.tally.TallyReading;
+import com.rechain.dao.voting.tally.TallyService;
+import com.rechain.dao.voting.tally.TallyView;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -46,6 +52,9 @@ class StreamIT {
     @Inject Votes votes;
     @Inject MovableClock clock;
     @Inject StreamConfig config;
+    @Inject SharedSummaries summaries;
+    @Inject TallyService tallies;
+    @Inject Boxes boxes;
 
     private final List<EventStream> streams = new ArrayList<>();
     private FakeSpace space;
@@ -82,6 +91,23 @@ class StreamIT {
         assertThat(changed.id()).isNotEqualTo(first.id());
         assertThat(changed.data().path("ballots").asInt()).isEqualTo(1);
         assertThat(changed.data().at("/scores/0/score").asText()).isEqualTo("5");
+    }
+
+    @Test
+    void talliesThatAreReadTogetherEqualThoseReadAloneAndHiddenOnesAreLeftOut() {
+        Proposal one = votes.open(Proposal.running(space.id()));
+        Proposal other = votes.open(Proposal.running(space.id()));
+        Proposal hidden = votes.open(Proposal.running(space.id()).hidden());
+        voter.cast(one, 1).then().statusCode(201);
+        second.cast(other, 2).then().statusCode(201);
+
+        List<TallyReading> together =
+                summaries.readTallies(
+                        List.of(one.id(), other.id(), hidden.id()), ReplicaReads.NEWEST);
+
+        assertThat(together)
+                .extracting(read -> read.view().withoutTime())
+                .containsExactlyInAnyOrder(alone(one), alone(other));
     }
 
     @Test
@@ -219,5 +245,9 @@ class StreamIT {
 
     private static String[] as(VoterClient who) {
         return new String[] {"Authorization", "Bearer " + who.token()};
+    }
+
+    private TallyView alone(Proposal proposal) {
+        return tallies.read(boxes.find(proposal.id()).orElseThrow(), 0).view().withoutTime();
     }
 }

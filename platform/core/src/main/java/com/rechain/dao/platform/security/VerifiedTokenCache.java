@@ -29,6 +29,7 @@ final class VerifiedTokenCache {
         this.clock = clock;
         this.verified =
                 Caffeine.newBuilder()
+                        .executor(Runnable::run)
                         .maximumSize(most)
                         .expireAfter(
                                 Expiry.creating((Digest _, Remembered what) ->

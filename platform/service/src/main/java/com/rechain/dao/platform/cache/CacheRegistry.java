@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.Timer;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -102,17 +103,20 @@ public class CacheRegistry implements AnnouncementListener {
     }
 
     /**
-     * Tells the observers in all instances that what {@code tag} names has changed as of {@code
-     * version}. For changes that make no entry wrong at once. If Redis is down, the other instances
-     * are told when it is back.
+     * Tells the observers in all instances of changes that make no entry wrong at once, with one
+     * command. If Redis is down, the other instances are told when it is back.
+     *
+     * @param versions the time of the change, by tag
      */
-    public void announce(long version, String tag) {
-        InvalidationMessage change = new InvalidationMessage(version, tag);
-        tellObservers(change);
-        if (!remote.publish(channel, change.write())) {
-            remote.sendLater(
+    public void announce(Map<String, Long> versions) {
+        List<InvalidationCommand> changes = new ArrayList<>();
+        versions.forEach((tag, version) -> {
+            InvalidationMessage change = new InvalidationMessage(version, tag);
+            tellObservers(change);
+            changes.add(
                     new InvalidationCommand(change, slots.stamp(tag), channel, Optional.empty()));
-        }
+        });
+        remote.publish(changes);
     }
 
     /**

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,6 +45,7 @@ public final class TieredCache<K, V> {
     private final Clock clock;
     private final CacheMeters meters;
     private final SingleFlight<K, CacheEntry<V>> loading = new SingleFlight<>();
+    private final SingleFlight<Set<K>, Map<K, V>> loadingAll = new SingleFlight<>();
     private final HotKeys<K> hot = new HotKeys<>();
 
     TieredCache(
@@ -107,7 +109,7 @@ public final class TieredCache<K, V> {
 
     /**
      * The values of several keys, in their order. Those that this process lacks are loaded
-     * together, and not shared through Redis.
+     * together, once for all callers that lack the same, and not shared through Redis.
      *
      * @param isUsable whether an entry is good enough for this reader
      */
@@ -131,7 +133,7 @@ public final class TieredCache<K, V> {
             meters.hit(startedAt);
         } else {
             MemoryFirst.leaveEventLoop();
-            found.putAll(loadAll(missing, freshness, loader));
+            found.putAll(fetchAll(missing, freshness, loader));
             meters.missed(startedAt);
         }
         Map<K, V> present = new LinkedHashMap<>();
@@ -143,16 +145,20 @@ public final class TieredCache<K, V> {
         return present;
     }
 
-    private Map<K, V> loadAll(List<K> keys, long freshness, BatchLoader<K, V> loader) {
+    private Map<K, V> fetchAll(List<K> keys, long freshness, BatchLoader<K, V> loader) {
+        List<String> tags = keys.stream().flatMap(key -> spec.tags().apply(key).stream()).toList();
+        long required = Math.max(freshness, stamps.recent(tags));
+        return orOld(
+                () ->
+                        loadingAll.fetch(
+                                Set.copyOf(keys), required, () -> loadAll(keys, required, loader)),
+                () -> loadAll(keys, freshness, loader));
+    }
+
+    private Map<K, V> loadAll(List<K> keys, long required, BatchLoader<K, V> loader) {
         long startedAt = System.nanoTime();
         long epoch = local.epoch();
-        long changed =
-                stamps.recent(
-                        keys.stream().flatMap(key -> spec.tags().apply(key).stream()).toList());
-        Versioned<Map<K, V>> loaded =
-                orOld(
-                        () -> loader.load(keys, Math.max(freshness, changed)),
-                        () -> loader.load(keys, freshness));
+        Versioned<Map<K, V>> loaded = loader.load(keys, required);
         meters.loaded(startedAt);
         loaded.value()
                 .forEach((key, value) ->

@@ -12,6 +12,7 @@ import io.vertx.mutiny.redis.client.Redis;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -26,15 +27,16 @@ class AnnouncementIT {
     @Inject Clock clock;
 
     @Test
-    void everyInstanceHearsOfAChange() {
+    void everyInstanceHearsOfEachChange() {
         try (TwoInstances two = new TwoInstances(redis, bestEffort, clock)) {
             List<String> here = heardBy(two.here);
             List<String> there = heardBy(two.there);
 
-            two.here.registry().announce(17, "vote:1");
+            two.here.registry().announce(Map.of("vote:1", 17L, "vote:3", 19L));
 
-            assertThat(here).contains("vote:1 17");
-            await().atMost(TwoInstances.LIMIT).until(() -> there.contains("vote:1 17"));
+            List<String> both = List.of("vote:1 17", "vote:3 19");
+            assertThat(here).containsAll(both);
+            await().atMost(TwoInstances.LIMIT).until(() -> there.containsAll(both));
         }
     }
 

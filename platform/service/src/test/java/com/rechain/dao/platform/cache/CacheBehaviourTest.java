@@ -1,8 +1,10 @@
 package com.rechain.dao.platform.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.platform.cache.local.TagInvalidationTimes;
+import com.rechain.dao.platform.cache.spec.BatchLoader;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.replica.Versioned;
 import io.micrometer.core.instrument.MockClock;
@@ -11,10 +13,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Measures how many reads the cache answers, on a small model of the expected traffic. */
@@ -52,6 +58,37 @@ class CacheBehaviourTest {
 
         // The share of reads of the hundred most-read keys of a thousand: H(100) / H(1000) = 0.69.
         assertThat(1 - (double) loads / READS).isGreaterThan(0.60);
+    }
+
+    @Test
+    void readersWhoLackTheSameKeysShareOneLoad() throws InterruptedException {
+        TieredCache<Integer, Long> cache = cache((long) KEYS * BYTES);
+        CompletableFuture<Map<Integer, Long>> database = new CompletableFuture<>();
+        AtomicInteger batches = new AtomicInteger();
+        BatchLoader<Integer, Long> loader =
+                (_, _) -> {
+                    batches.incrementAndGet();
+                    return new Versioned<>(now, database.join());
+                };
+        List<List<Long>> answers = new CopyOnWriteArrayList<>();
+        List<Thread> readers = new ArrayList<>();
+
+        for (List<Integer> keys : List.of(List.of(1, 2), List.of(2, 1))) {
+            Thread reader =
+                    Thread.startVirtualThread(() ->
+                            answers.add(
+                                    List.copyOf(
+                                            cache.getAll(keys, 0, _ -> true, loader).values())));
+            await().until(() -> reader.getState() == Thread.State.WAITING);
+            readers.add(reader);
+        }
+        database.complete(Map.of(1, 10L, 2, 20L));
+        for (Thread reader : readers) {
+            reader.join();
+        }
+
+        assertThat(batches).hasValue(1);
+        assertThat(answers).containsExactlyInAnyOrder(List.of(10L, 20L), List.of(20L, 10L));
     }
 
     @Test

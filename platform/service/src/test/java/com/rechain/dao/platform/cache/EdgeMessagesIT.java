@@ -78,7 +78,7 @@ class EdgeMessagesIT {
                 pubsub.subscribe(channel, heard::add).await().atMost(LIMIT);
         await().atMost(LIMIT)
                 .until(() -> {
-                    remote.publish(channel, "probe");
+                    data.pubsub(String.class).publish(channel, "probe").await().indefinitely();
                     return heard.contains("probe");
                 });
         return () -> subscriber.unsubscribe().await().atMost(LIMIT);

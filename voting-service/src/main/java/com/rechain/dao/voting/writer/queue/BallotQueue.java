@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
 /** A queue of ballots and the thread that writes them, batch by batch. */
 final class BallotQueue {
     private static final Logger LOG = Logger.getLogger(BallotQueue.class);
-    private static final long IDLE_MILLIS = 50;
+    private static final long IDLE_MILLIS = 250;
 
     private final BlockingQueue<QueuedBallot> queue;
     private final BatchWriter writer;

@@ -36,6 +36,7 @@ public final class LocalTier<K, V> {
         this.stamps = stamps;
         entries =
                 Caffeine.newBuilder()
+                        .executor(Runnable::run)
                         .maximumWeight(spec.maximumBytes())
                         .<K, CacheEntry<V>>weigher((_, entry) -> OVERHEAD + entry.bytes())
                         .expireAfter(

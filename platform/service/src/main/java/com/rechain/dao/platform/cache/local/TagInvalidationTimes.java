@@ -16,8 +16,9 @@ public final class TagInvalidationTimes {
     private static final long MAX_KNOWN = 100_000;
 
     private final Cache<String, Long> recent =
-            Caffeine.newBuilder().expireAfterWrite(LONGEST_LOAD).build();
-    private final Cache<String, Long> known = Caffeine.newBuilder().maximumSize(MAX_KNOWN).build();
+            Caffeine.newBuilder().executor(Runnable::run).expireAfterWrite(LONGEST_LOAD).build();
+    private final Cache<String, Long> known =
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_KNOWN).build();
 
     public void invalidated(String tag, long version) {
         recent.asMap().merge(tag, version, Math::max);

@@ -11,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.PUT;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -67,6 +68,9 @@ public class RedisStore {
             if ARGV[5] ~= '' then redis.call('PUBLISH', ARGV[5], ARGV[6]) end
             return 1\
             """;
+
+    private static final String PUBLISH =
+            "for i = 1, #ARGV, 2 do redis.call('PUBLISH', ARGV[i], ARGV[i + 1]) end return 1";
 
     private final BestEffortRedis redis;
     private final UnsentInvalidations unsent = new UnsentInvalidations();
@@ -171,11 +175,6 @@ public class RedisStore {
         return true;
     }
 
-    /** Sends an invalidation when Redis is back. */
-    public void sendLater(InvalidationCommand invalidation) {
-        unsent.add(invalidation);
-    }
-
     /** Sends the invalidations that Redis has not received yet. */
     public void sendUnsent() {
         unsent.sendAll(this::tell);
@@ -189,9 +188,18 @@ public class RedisStore {
         unsent.repeatLatest();
     }
 
-    /** Publishes {@code message} on {@code channel}, and returns whether Redis has answered. */
-    public boolean publish(String channel, String message) {
-        return redis.send(Request.cmd(Command.PUBLISH).arg(channel).arg(message)) != null;
+    /** Tells the other instances of changes. If Redis is down, this happens when it is back. */
+    public void publish(List<InvalidationCommand> changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        // The key only chooses a node of a cluster.
+        Request request =
+                Request.cmd(Command.EVAL).arg(PUBLISH).arg(1).arg(changes.getFirst().stampKey());
+        changes.forEach(change -> request.arg(change.channel()).arg(change.what().write()));
+        if (redis.send(request) == null) {
+            changes.forEach(unsent::add);
+        }
     }
 
     private boolean tell(InvalidationCommand invalidation) {

@@ -61,6 +61,7 @@ public class OwnWrites implements AnnouncementListener {
         keptMicros = kept.toNanos() / 1_000;
         inProcess =
                 Caffeine.newBuilder()
+                        .executor(Runnable::run)
                         .maximumSize(MAX_IN_PROCESS)
                         .expireAfterWrite(kept.plus(AnnouncementLease.LONGEST_KEPT))
                         .<UUID, Long>evictionListener((_, micros, _) ->
