@@ -15,6 +15,7 @@ import com.rechain.dao.perf.bench.suite.resource.DbConnectionsBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.FloodBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.MemoryBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.MixedBenchmark;
+import com.rechain.dao.perf.bench.suite.secret.LastMinuteBenchmark;
 import com.rechain.dao.perf.bench.suite.secret.SecretBenchmark;
 import com.rechain.dao.perf.bench.suite.session.LoginBenchmark;
 import com.rechain.dao.perf.bench.suite.session.RefreshBenchmark;
@@ -48,6 +49,7 @@ final class Benchmarks {
                     LogBenchmark.WHOLE_LOG,
                     LogBenchmark.LABELS,
                     new SecretBenchmark(),
+                    new LastMinuteBenchmark(),
                     new ShardsBenchmark(),
                     new TallyReadBenchmark(),
                     new ExportBenchmark(),

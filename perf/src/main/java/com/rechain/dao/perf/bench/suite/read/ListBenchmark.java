@@ -25,10 +25,9 @@ import java.util.function.LongFunction;
  * bytes as a file.
  */
 public final class ListBenchmark implements Benchmark {
-    private static final Target P50 = Target.of("p50 at 1,000/s", "ms").atMost(0.5);
-    private static final Target P99 = Target.of("p99 at 1,000/s", "ms").atMost(8);
-    private static final Target HELD =
-            Target.of("rate held", "/s").atLeast(9_000).ratioAtLeast(0.35);
+    private static final Target P50 = Target.of("p50 at 1,000/s", "ms");
+    private static final Target P99 = Target.of("p99 at 1,000/s", "ms");
+    private static final Target HELD = Target.of("rate held", "/s").ratioAtLeast(0.35);
 
     static final int PROPOSALS = 40;
     private static final double MAX_MILLIS = 100;

@@ -34,23 +34,27 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
 
 /** A secret vote on For, Against and Abstain, whose voters have encrypted their ballots. */
-record BenchElection(PlatformDatabases stores, UUID id, List<Voter> voters) {
+record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Voter> voters) {
     static final int VOTERS = 10_000;
 
     /** A member with a credential, and a ballot that is not sent yet. */
     record Voter(String token, Credential credential, String ballot) {}
 
-    static BenchElection open(PlatformDatabases stores) throws SQLException, InterruptedException {
+    static BenchElection open(PlatformDatabases stores, int voters, Duration length)
+            throws SQLException, InterruptedException {
         SeedSize size =
-                new SeedSize(VOTERS, 10, 0, 0, 1, Instant.now().truncatedTo(ChronoUnit.DAYS));
+                new SeedSize(voters, 10, 0, 0, 1, Instant.now().truncatedTo(ChronoUnit.DAYS));
         SeedLayout layout = new SeedLayout(size);
         new Seeding(stores, System.out).seed(size);
         SeededSessions.open(stores);
         ApiClient anonymous = stores.anonymous().trying(5);
-        List<String> tokens = each(n -> signIn(anonymous, layout.accountId(0, n)));
+        List<String> tokens = each(voters, n -> signIn(anonymous, layout.accountId(0, n)));
         ApiClient owner = anonymous.as(tokens.getFirst());
+        Instant endsAt = Instant.now().plus(length);
         String id =
-                owner.post("/api/v1/proposals", draft(layout.ids().space(0))).orFail().text("id");
+                owner.post("/api/v1/proposals", draft(layout.ids().space(0), endsAt))
+                        .orFail()
+                        .text("id");
         owner.post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();
         String path = "/api/v1/proposals/" + id + "/ballot/credential";
         if (!Await.until(Duration.ofMinutes(5), () -> owner.get(path).succeeded())) {
@@ -61,20 +65,25 @@ record BenchElection(PlatformDatabases stores, UUID id, List<Voter> voters) {
         return new BenchElection(
                 stores,
                 UUID.fromString(id),
-                each(n -> {
-                    Credential credential =
-                            new Credential(
-                                    anonymous
-                                            .as(tokens.get(n))
-                                            .get(path)
-                                            .orFail()
-                                            .text("credential"));
-                    return new Voter(
-                            tokens.get(n),
-                            credential,
-                            EncryptedBallot.encrypt(
-                                    election, credential, List.of(List.of(n % 2, 1 - n % 2, 0))));
-                }));
+                endsAt,
+                each(
+                        voters,
+                        n -> {
+                            Credential credential =
+                                    new Credential(
+                                            anonymous
+                                                    .as(tokens.get(n))
+                                                    .get(path)
+                                                    .orFail()
+                                                    .text("credential"));
+                            return new Voter(
+                                    tokens.get(n),
+                                    credential,
+                                    EncryptedBallot.encrypt(
+                                            election,
+                                            credential,
+                                            List.of(List.of(n % 2, 1 - n % 2, 0))));
+                        }));
     }
 
     /** Casts their ballots, four at a time. Returns how many were stored in a second. */
@@ -134,11 +143,30 @@ record BenchElection(PlatformDatabases stores, UUID id, List<Voter> voters) {
                 Schema.VOTING,
                 "UPDATE box SET ends_at" + which,
                 "UPDATE secret_election SET due_at" + which);
+        awaitResult();
+        return (System.nanoTime() - began) / 1e9;
+    }
+
+    /** The request that casts the ballot of the voter {@code n}. */
+    PlannedRequest ballot(long n) {
+        Voter voter = voters.get((int) n);
+        return PlannedRequest.put(
+                path("/ballot"),
+                voter.token,
+                Messages.object().put("encrypted", voter.ballot).toString());
+    }
+
+    /** The number of ballots, once there is a result. */
+    long counted() {
+        awaitResult();
+        return stores.anonymous().get(path("/tally")).orFail().json().required("ballots").asLong();
+    }
+
+    private void awaitResult() {
         ApiClient anonymous = stores.anonymous();
         if (!Await.until(Duration.ofMinutes(5), () -> anonymous.get(path("/result")).succeeded())) {
             throw new IllegalStateException("the secret vote has no result");
         }
-        return (System.nanoTime() - began) / 1e9;
     }
 
     /** Saves the file of the archive that belenios-tool reads. */
@@ -160,7 +188,7 @@ record BenchElection(PlatformDatabases stores, UUID id, List<Voter> voters) {
         return "/api/v1/proposals/" + id + rest;
     }
 
-    private static Map<String, Object> draft(UUID spaceId) {
+    private static Map<String, Object> draft(UUID spaceId, Instant endsAt) {
         return Map.of(
                 "spaceId",
                 spaceId,
@@ -173,7 +201,7 @@ record BenchElection(PlatformDatabases stores, UUID id, List<Voter> voters) {
                 "rules",
                 Map.of("secret", "belenios-3.3.0"),
                 "endsAt",
-                Instant.now().plus(Duration.ofHours(2)).toString());
+                endsAt.toString());
     }
 
     private static String signIn(ApiClient anonymous, UUID accountId) {
@@ -185,9 +213,9 @@ record BenchElection(PlatformDatabases stores, UUID id, List<Voter> voters) {
                 .text("accessToken");
     }
 
-    private static <T> List<T> each(IntFunction<T> ofVoter) {
+    private static <T> List<T> each(int voters, IntFunction<T> ofVoter) {
         return Space.inParallel(
-                IntStream.range(0, VOTERS)
+                IntStream.range(0, voters)
                         .<Callable<T>>mapToObj(n -> () -> ofVoter.apply(n))
                         .toList());
     }

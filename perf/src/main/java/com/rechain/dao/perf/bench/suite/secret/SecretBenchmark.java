@@ -60,7 +60,10 @@ public final class SecretBenchmark implements Benchmark {
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.startUntrained(trial.root());
         BenchElection election =
-                BenchElection.open(new PlatformDatabases(platform.backing(), platform.gateway()));
+                BenchElection.open(
+                        new PlatformDatabases(platform.backing(), platform.gateway()),
+                        BenchElection.VOTERS,
+                        Duration.ofHours(2));
         BenchSpace space = BenchSpace.create(platform.anonymous().trying(10));
         BallotRequests open = new BallotRequests(space.members(20), space.openProposals(10));
         List<PlannedRequest> forged = election.forged(FLOOD_RATE * 2);

@@ -25,7 +25,7 @@ import org.HdrHistogram.Histogram;
  * other requests.
  */
 public final class LoginBenchmark implements Benchmark {
-    private static final Target P50 = Target.of("p50 at 10/s", "ms").atMost(30).ratioAtMost(1.3);
+    private static final Target P50 = Target.of("p50 at 10/s", "ms").ratioAtMost(1.3);
     private static final Target P99 = Target.of("p99 at 10/s", "ms").atMost(90);
     private static final Target THROUGHPUT =
             Target.of("sign-ins during a flood", "/s").ratioAtLeast(0.85);

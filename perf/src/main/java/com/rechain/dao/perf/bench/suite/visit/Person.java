@@ -14,6 +14,7 @@ final class Person {
     private final Visitors.Group space;
     private String cookie;
     private String token = "";
+    private long pages;
 
     Person(UUID id, Visitors.Group space, String cookie) {
         this.id = id;
@@ -35,6 +36,11 @@ final class Person {
 
     String token() {
         return token;
+    }
+
+    /** Counts a page. Returns how many the person has opened before, in all loads. */
+    long openPage() {
+        return pages++;
     }
 
     /** Gets the first access token. */

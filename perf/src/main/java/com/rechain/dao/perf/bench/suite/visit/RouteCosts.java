@@ -24,6 +24,8 @@ final class RouteCosts {
     /** The read with which the others are compared. */
     static final String LIST = "GET /api/v1/proposals?spaceId={space}&sort=newest";
 
+    static final String PUBLISHING = "POST /api/v1/proposals, and publish";
+
     private static final List<String> BESIDE_VISITS =
             List.of(
                     "GET /api/v1/spaces/{space}/members",
@@ -98,10 +100,7 @@ final class RouteCosts {
                         .post("/api/v1/spaces", space())
                         .orFail()
                         .text("id");
-        measure(
-                "POST /api/v1/proposals, and publish",
-                PROPOSALS,
-                () -> propose(owner, UUID.fromString(small)));
+        measure(PUBLISHING, PROPOSALS, () -> propose(owner, UUID.fromString(small)));
         return costs;
     }
 
@@ -142,7 +141,7 @@ final class RouteCosts {
         return people.get(turn++ % people.size());
     }
 
-    private static BrowserRequests requests(Person person, String route) {
+    static BrowserRequests requests(Person person, String route) {
         Visitors.Group space = person.space();
         List<UUID> votes = route.endsWith("/result") ? space.closed() : space.open();
         return new BrowserRequests(

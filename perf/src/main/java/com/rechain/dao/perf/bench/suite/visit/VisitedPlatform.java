@@ -1,10 +1,12 @@
 package com.rechain.dao.perf.bench.suite.visit;
 
 import com.rechain.dao.perf.bench.suite.visit.RouteCosts.Cost;
+import com.rechain.dao.perf.bench.trial.MaxRateSearch;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.capacity.VisitCost;
 import com.rechain.dao.perf.load.OpenLoop;
+import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.CpuTime;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
@@ -32,11 +34,17 @@ final class VisitedPlatform {
     private static final int STRETCHES = 15;
     private static final int FIRST_CROWD = 300;
     private static final double BUSY = 0.9;
+    private static final double GROWTH = 1.25;
+    private static final double FIRST_LISTS = 200;
+    private static final double MAX_LIST_MILLIS = 200;
 
     private final Trial trial;
     private final TemporaryPlatform platform;
     private final VisitScript script;
     private final Visitors visitors;
+
+    /** The time of all loads of {@link #visits}. */
+    private Duration visited = Duration.ZERO;
 
     /**
      * What a load has shown.
@@ -77,7 +85,7 @@ final class VisitedPlatform {
             boolean isOverloaded = round.p95().values().stream().anyMatch(millis -> millis > 2_000);
             crowd =
                     Math.clamp(
-                            (int) (isOverloaded ? crowd * 0.7 : Math.min(bearable, crowd * 1.5)),
+                            (int) (isOverloaded ? crowd * 0.7 : Math.min(bearable, crowd * GROWTH)),
                             FIRST_CROWD,
                             Visitors.PEOPLE);
         }
@@ -85,6 +93,34 @@ final class VisitedPlatform {
                 (int) (Math.min(bearable, Visitors.PEOPLE * 2) * 0.8 / 100) * 100,
                 FIRST_CROWD,
                 Visitors.PEOPLE);
+    }
+
+    /** Lets a crowd grow in steps, because a person's first pages cost the most. */
+    void grow(int from, int to) {
+        for (double crowd = from; crowd < to; ) {
+            crowd = Math.min(to, crowd * GROWTH);
+            Round _ = visits("arriving", (int) crowd, VisitCost.PAUSE);
+        }
+    }
+
+    /** The highest rate of lists for members of private spaces, in each round. */
+    List<Double> lists() {
+        VisitScript.Line list = VisitScript.Line.parse(RouteCosts.LIST);
+        List<PlannedRequest> lists =
+                visitors.signedIn(platform.anonymous(), FIRST_CROWD).stream()
+                        .filter(person -> person.space().isPrivate())
+                        .map(person ->
+                                RouteCosts.requests(person, RouteCosts.LIST).of(list, _ -> {}))
+                        .toList();
+        MaxRateSearch search =
+                new MaxRateSearch(
+                        trial,
+                        "lists",
+                        platform.gateway(),
+                        FIRST_LISTS,
+                        MAX_LIST_MILLIS,
+                        n -> lists.get((int) (n % lists.size())));
+        return Stream.generate(search::highestHeld).limit(trial.roundCount()).toList();
     }
 
     /** The rounds of the trial, with so many people. */
@@ -157,6 +193,9 @@ final class VisitedPlatform {
         try (OpenLoop generator = generator(WATCHED)) {
             Visits visits =
                     new Visits(visitors.signedIn(platform.anonymous(), crowd), script, generator);
+            // A short load reaches only a part of the crowd, so the next goes on with the others.
+            visits.beginWith((int) (visited.toSeconds() * Visits.rate(crowd)) % crowd);
+            visited = visited.plus(time);
             return round(
                     visits,
                     Visits.PAGES,

@@ -42,6 +42,11 @@ final class Visits {
         return (double) people / VisitCost.PAUSE.toSeconds();
     }
 
+    /** Lets the next page be opened by this person. */
+    void beginWith(int number) {
+        opened = number;
+    }
+
     /** Forgets the times and the errors. */
     void reset() {
         times.clear();
@@ -65,7 +70,7 @@ final class Visits {
         Person person = people.get(number);
         Visitors.Group space = person.space();
         // Each person is at another place of the visit.
-        long place = n / people.size() + number + number / PAGES_OF_A_TAB;
+        long place = person.openPage() + number + number / PAGES_OF_A_TAB;
         String page = PAGES.get((int) (place % PAGES.size()));
         List<UUID> votes = page.equals("result") ? space.closed() : space.open();
         BrowserRequests requests =

@@ -15,8 +15,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +29,22 @@ public final class VisitsBenchmark implements Benchmark {
     private static final Target CPU = Target.of("CPU for a page", "ms").ratioAtMost(0.35);
     private static final Target BUSY = Target.of("machine busy", "%");
     private static final Map<String, Target> P95 = new LinkedHashMap<>();
+    private static final Map<String, Target> WRITES = new LinkedHashMap<>();
+    private static final Target LISTS = Target.of("lists of a private space", "/s").ratioAtLeast(3);
+    private static final Goals TRIPLED = new Goals("three times the people");
     private static final Goals EVERYONE = new Goals("5,000 people");
     private static final Goals EVENING = new Goals("evening");
 
     static {
+        WRITES.put(
+                RouteCosts.PUBLISHING,
+                Target.of("CPU for writing and publishing", "ms").ratioAtMost(0.25));
+        WRITES.put(
+                "POST /api/v1/proposals/{proposal}/comments",
+                Target.of("CPU for a comment", "ms").ratioAtMost(0.4));
+        WRITES.put(
+                "POST " + BrowserRequests.REFRESH,
+                Target.of("CPU for a refresh", "ms").ratioAtMost(0.4));
         Stream.concat(Visits.PAGES.stream(), Stream.of("vote"))
                 .forEach(step -> P95.put(step, Target.of("p95: " + step, "ms")));
     }
@@ -56,9 +71,14 @@ public final class VisitsBenchmark implements Benchmark {
     }
 
     /** What was measured of one build. */
-    private record Measured(int crowd, List<Round> rounds, Map<String, Cost> routes) {
+    private record Measured(
+            int crowd, List<Round> rounds, Map<String, Cost> routes, List<Double> lists) {
         static Measured of(VisitedPlatform platform, int crowd) throws Exception {
-            return new Measured(crowd, platform.rounds(crowd), platform.routes());
+            return new Measured(crowd, platform.rounds(crowd), platform.routes(), platform.lists());
+        }
+
+        double millis(String route) {
+            return Objects.requireNonNull(routes.get(route)).all() / 1e3;
         }
     }
 
@@ -72,6 +92,9 @@ public final class VisitsBenchmark implements Benchmark {
                 Stream.of(
                                 List.of(CROWD, CPU, BUSY),
                                 P95.values(),
+                                WRITES.values(),
+                                List.of(LISTS),
+                                TRIPLED.targets(),
                                 EVERYONE.targets(),
                                 EVENING.targets())
                         .flatMap(Collection::stream)
@@ -86,7 +109,40 @@ public final class VisitsBenchmark implements Benchmark {
         int bearable = platform.warmUp();
         Measured today = Measured.of(platform, released == null ? bearable : released.crowd());
         FigureCollector figures = trial.figures();
+        compare(figures, today, released);
+
+        Optional<VisitCost> cost = platform.cost(bearable);
+        if (cost.isPresent()) {
+            cost.get().write(trial.root().resolve(VisitCost.MEASURED));
+            figures.note("for ./dao perf capacity --cost: " + VisitCost.MEASURED);
+        }
+        // Last, because they may overload the machine.
+        if (released != null) {
+            int crowd = Math.min(3 * released.crowd(), Visitors.PEOPLE);
+            platform.grow(bearable, crowd);
+            platform.rounds(crowd).forEach(round -> TRIPLED.add(figures, round));
+        }
+        EVERYONE.add(figures, platform.everyone());
+        EVENING.add(figures, platform.evening());
+    }
+
+    private static void compare(
+            FigureCollector figures, Measured today, @Nullable Measured released) {
         figures.add(CROWD, today.crowd());
+        BiConsumer<Target, ToDoubleFunction<Measured>> add =
+                (target, figure) -> {
+                    if (released == null) {
+                        figures.add(target, figure.applyAsDouble(today));
+                    } else {
+                        figures.add(
+                                target,
+                                figure.applyAsDouble(today),
+                                figure.applyAsDouble(released));
+                    }
+                };
+        WRITES.forEach((route, target) -> add.accept(target, build -> build.millis(route)));
+        IntStream.range(0, today.lists().size())
+                .forEach(i -> add.accept(LISTS, build -> build.lists().get(i)));
         for (int i = 0; i < today.rounds().size(); i++) {
             Pair pair =
                     new Pair(
@@ -103,14 +159,6 @@ public final class VisitsBenchmark implements Benchmark {
                         .toString();
         System.out.print(table);
         figures.note("µs of CPU for a request:\n\n" + table);
-        Optional<VisitCost> cost = platform.cost(bearable);
-        if (cost.isPresent()) {
-            cost.get().write(trial.root().resolve(VisitCost.MEASURED));
-            figures.note("for ./dao perf capacity --cost: " + VisitCost.MEASURED);
-        }
-        // Last, because they may overload the machine.
-        EVERYONE.add(figures, platform.everyone());
-        EVENING.add(figures, platform.evening());
     }
 
     private static @Nullable Measured released(Trial trial) throws Exception {
