@@ -11,7 +11,6 @@ import com.rechain.dao.notification.preference.Timing;
 import com.rechain.dao.notification.recipient.Electorates;
 import com.rechain.dao.notification.recipient.MentionedPeople;
 import com.rechain.dao.notification.recipient.RecipientPage;
-import com.rechain.dao.platform.http.RequestPace;
 import com.rechain.dao.platform.replica.monitor.ReplicaPace;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -38,7 +37,6 @@ public class Announcer {
     private final Preferences preferences;
     private final NotificationConfig.Announcements config;
     private final ReplicaPace pace;
-    private final RequestPace requests;
     private final Clock clock;
 
     Announcer(
@@ -50,7 +48,6 @@ public class Announcer {
             Preferences preferences,
             NotificationConfig config,
             ReplicaPace pace,
-            RequestPace requests,
             Clock clock) {
         this.announcements = announcements;
         this.proposals = proposals;
@@ -60,7 +57,6 @@ public class Announcer {
         this.preferences = preferences;
         this.config = config.announcements();
         this.pace = pace;
-        this.requests = requests;
         this.clock = clock;
     }
 
@@ -74,10 +70,7 @@ public class Announcer {
             Optional<Announcement> next = announcements.lease(announcement);
             while (next.isPresent()) {
                 next = tellPage(next.get());
-                if (next.isPresent()) {
-                    pace.awaitReplica();
-                    requests.yieldToRequests();
-                }
+                next.ifPresent(_ -> pace.awaitReplica());
             }
         }
         return due.size() == AT_ONCE;

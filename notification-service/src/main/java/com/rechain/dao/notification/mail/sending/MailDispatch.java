@@ -9,7 +9,6 @@ import com.rechain.dao.notification.mail.render.ComposeOutcome;
 import com.rechain.dao.notification.mail.render.MailComposer;
 import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.notification.mail.smtp.MailSender;
-import com.rechain.dao.platform.http.RequestPace;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -52,7 +51,6 @@ class MailDispatch {
     private final MailComposer composer;
     private final MailSender sender;
     private final MailConfig config;
-    private final RequestPace requests;
     private final Clock clock;
     private final Semaphore connections;
     private final int batch;
@@ -65,13 +63,11 @@ class MailDispatch {
             MailComposer composer,
             MailSender sender,
             MailConfig config,
-            RequestPace requests,
             Clock clock) {
         this.queue = queue;
         this.composer = composer;
         this.sender = sender;
         this.config = config;
-        this.requests = requests;
         this.clock = clock;
         this.connections = new Semaphore(config.connections(), true);
         this.batch = Math.min(config.batch(), CLAIMED_PER_CONNECTION * config.connections());
@@ -130,7 +126,6 @@ class MailDispatch {
         SendAttempt attempt = new SendAttempt(mail, queue, connections);
         attempt.acquireConnection();
         try {
-            requests.yieldToRequests();
             MailResult result =
                     pauses.get() == pausesBefore
                             ? sender.send(mail.id(), rendered, attempt)
