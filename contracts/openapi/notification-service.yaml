@@ -183,7 +183,7 @@ components:
           type:
           - string
           - "null"
-          description: What the actor wrote about it.
+          description: What the actor wrote about it. A withdrawal has the candidate here.
         change:
           description: For MEMBERSHIP_CHANGED.
           anyOf:
@@ -396,6 +396,8 @@ components:
       - BEGIN
       - CONTINUE
       - OPEN
+      - WITHDRAWAL
+      - WITHDRAWAL_CHANGEABLE
     Webhook:
       type: object
       required:

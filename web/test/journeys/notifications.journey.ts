@@ -41,6 +41,13 @@ describe("notifications", () => {
     expect(await page.getByText(/Vote:|Reminder:|Closes /).count()).toBe(0);
   });
 
+  it("name a candidate who has withdrawn, once", async () => {
+    const page = await open("/notifications", { as: "ada" });
+
+    await page.getByRole("link", { name: /^Noor Haddad has withdrawn: / }).waitFor();
+    expect(await page.getByText("Noor Haddad").count()).toBe(1);
+  });
+
   it.each(["de", "ar"])("fit on the smallest phone in %s", async (locale) => {
     const page = await open("/notifications", { as: "ada", locale, viewport: { width: 320, height: 640 } });
     await page.locator(".news").first().waitFor();

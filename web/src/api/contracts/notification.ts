@@ -302,7 +302,7 @@ export interface components {
             proposalId: components["schemas"]["UUID"] | null;
             proposalTitle: string | null;
             readAt: ((string | components["schemas"]["Instant"] | null) | null) | components["schemas"]["Instant"] | null;
-            /** @description What the actor wrote about it. */
+            /** @description What the actor wrote about it. A withdrawal has the candidate here. */
             reason: string | null;
             /** @description Since when the app shows it. */
             shownAt: components["schemas"]["Instant"];
@@ -407,7 +407,7 @@ export interface components {
         /** Format: uuid */
         UUID: string;
         /** @enum {string} */
-        Variant: "SUCCEEDED" | "DEFEATED" | "NO_QUORUM" | "TIED" | "VETOED" | "SURVEY_DONE" | "CANCELED" | "GIVEN" | "TAKEN_BACK" | "REMOVED" | "BANNED" | "REFUSED" | "COMMENT_HIDDEN" | "COMMENT_SHOWN" | "COMMENT_TAKEN_DOWN" | "COMMENT_REPORTED" | "MUTED" | "UNMUTED" | "WEIGHT" | "ROLE" | "BEGIN" | "CONTINUE" | "OPEN";
+        Variant: "SUCCEEDED" | "DEFEATED" | "NO_QUORUM" | "TIED" | "VETOED" | "SURVEY_DONE" | "CANCELED" | "GIVEN" | "TAKEN_BACK" | "REMOVED" | "BANNED" | "REFUSED" | "COMMENT_HIDDEN" | "COMMENT_SHOWN" | "COMMENT_TAKEN_DOWN" | "COMMENT_REPORTED" | "MUTED" | "UNMUTED" | "WEIGHT" | "ROLE" | "BEGIN" | "CONTINUE" | "OPEN" | "WITHDRAWAL" | "WITHDRAWAL_CHANGEABLE";
         Webhook: {
             active: boolean;
             createdAt: components["schemas"]["Instant"];

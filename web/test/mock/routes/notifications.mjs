@@ -14,6 +14,7 @@ const NEWS = [
   ["RESULT", "NO_QUORUM", null, 7, 200],
   ["JOIN_REQUESTED", null, "newcomer", null, 240],
   ["MEMBERSHIP_CHANGED", "WEIGHT", "mei", null, 260],
+  ["VOTE_OPENED", "WITHDRAWAL_CHANGEABLE", null, 2, 270, "Noor Haddad"],
 ];
 
 export default (data) => {

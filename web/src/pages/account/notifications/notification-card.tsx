@@ -33,7 +33,8 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
   const asksToVote = (kind === "VOTE_OPENED" || kind === "VOTE_ENDS_SOON") && endsAt !== null;
   const now = useNow(endsAt ?? shownAt);
   const isOpen = asksToVote && !of.voteOver && now < new Date(endsAt);
-  const isOver = asksToVote ? !isOpen : kind === "TRUSTEE" && of.voteOver;
+  const isWithdrawal = of.variant === "WITHDRAWAL" || of.variant === "WITHDRAWAL_CHANGEABLE";
+  const isOver = asksToVote ? !isOpen && !isWithdrawal : kind === "TRUSTEE" && of.voteOver;
   return (
     <div class={readAt === null ? "card news unread" : "card news"}>
       <Icon name={ICONS[kind]} />
@@ -43,7 +44,7 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
             <Sentence of={of} isOver={isOver} />
           </a>
         </h3>
-        {reason && (
+        {reason && !isWithdrawal && (
           <p class="quiet" dir="auto">
             {reason}
           </p>
@@ -71,6 +72,7 @@ function Sentence({ of, isOver }: { of: Notification; isOver: boolean }) {
         actor: actorId === null ? text("someone") : <PersonName id={actorId} />,
         space: <bdi>{spaceName ?? text("a-space")}</bdi>,
         proposal: <bdi>{proposalTitle ?? text("a-proposal")}</bdi>,
+        candidate: <bdi>{of.reason}</bdi>,
         ...(variant === "WEIGHT" &&
           change && { before: formatDecimal(change.before), after: formatDecimal(change.after) }),
       })}

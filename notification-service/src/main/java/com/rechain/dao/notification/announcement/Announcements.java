@@ -34,12 +34,12 @@ public class Announcements {
     private static final String ADD =
             """
             INSERT IGNORE INTO announcement (id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant,
-                handles, due_at, created_at)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+                reason, handles, due_at, created_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
             """;
     private static final String NEXT =
             """
-            SELECT id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant, handles, told_until
+            SELECT id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant, reason, handles, told_until
             FROM announcement WHERE due_at <= ? ORDER BY due_at LIMIT ?\
             """;
     private static final String LEASE =
@@ -90,6 +90,7 @@ public class Announcements {
                 Sql.of(ADD)
                         .with(Ids.next(), news.kind(), news.subjectId(), news.spaceId())
                         .with(news.proposalId(), news.commentId(), news.actorId(), news.variant())
+                        .with(news.reason())
                         .with(handles == null ? null : String.join(",", handles), now, now)
                         .update(connection));
     }
@@ -198,7 +199,7 @@ public class Announcements {
                         Columns.idOrNull(row, "comment_id"),
                         Columns.idOrNull(row, "actor_id"),
                         variant == null ? null : Variant.valueOf(variant),
-                        null,
+                        row.getString("reason"),
                         null,
                         null);
         return new Announcement(

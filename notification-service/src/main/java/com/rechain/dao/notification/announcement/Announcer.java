@@ -98,8 +98,10 @@ public class Announcer {
         UUID after = announcement.toldUntil();
         return switch (announcement.news().kind()) {
             case VOTE_OPENED ->
-                    electorates.withoutBallot(
-                            proposal.id(), proposal.spaceId(), after, config.page());
+                    announcement.news().isWithdrawal()
+                            ? electorate(proposal, after)
+                            : electorates.withoutBallot(
+                                    proposal.id(), proposal.spaceId(), after, config.page());
             case VOTE_ENDS_SOON -> toRemind(announcement, proposal);
             case RESULT -> electorate(proposal, after);
             case MENTION ->

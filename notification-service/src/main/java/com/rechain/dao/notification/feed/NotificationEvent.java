@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subjectId identifies what happened. A person is told of a kind and subject only once
  * @param actorId who did it; null if it was no person
- * @param reason what the actor wrote about it
+ * @param reason what the actor wrote about it; for a withdrawal, the name of the candidate
  * @param linkId the link by which a person can answer it. It is shown in mails only
  */
 public record NotificationEvent(
@@ -40,6 +40,11 @@ public record NotificationEvent(
             NotificationKind kind, UUID subjectId, UUID spaceId, UUID proposalId) {
         return new NotificationEvent(
                 kind, subjectId, spaceId, proposalId, null, null, null, null, null, null);
+    }
+
+    /** Whether a candidate has withdrawn. That concerns voters with a ballot too. */
+    public boolean isWithdrawal() {
+        return variant == Variant.WITHDRAWAL || variant == Variant.WITHDRAWAL_CHANGEABLE;
     }
 
     /** The same as another kind of news. */

@@ -26,7 +26,10 @@ public record NotificationView(
         @Schema(nullable = true) @Nullable UUID commentId,
         @Schema(nullable = true, description = "Who did it, if it was a person.")
                 @Nullable UUID actorId,
-        @Schema(nullable = true, description = "What the actor wrote about it.")
+        @Schema(
+                        nullable = true,
+                        description =
+                                "What the actor wrote about it. A withdrawal has the candidate here.")
                 @Nullable String reason,
         @Schema(description = "For MEMBERSHIP_CHANGED.") @Nullable ChangedValue change,
         @Schema(description = "Since when the app shows it.") Instant shownAt,

@@ -33,5 +33,8 @@ public enum Variant {
     // TRUSTEE
     BEGIN,
     CONTINUE,
-    OPEN
+    OPEN,
+    // VOTE_OPENED: a candidate has withdrawn. With the second, ballots can change until the end.
+    WITHDRAWAL,
+    WITHDRAWAL_CHANGEABLE
 }

@@ -8,7 +8,7 @@ public enum NotificationKind {
     JOINED(Timing.AT_ONCE),
     /** Someone asks to join a space that I manage. */
     JOIN_REQUESTED(Timing.DAILY),
-    /** A vote has begun in which I can vote. */
+    /** A vote has begun in which I can vote, or a candidate has withdrawn from it. */
     VOTE_OPENED(Timing.AT_ONCE),
     /** I have not voted, and the vote ends soon or an admin reminds me. */
     VOTE_ENDS_SOON(Timing.AT_ONCE),

@@ -11,6 +11,7 @@ import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.Inbox;
+import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -82,6 +83,27 @@ class VoteNewsIT {
                     .containsEntry("spaceName", space.name());
             assertThat(new Inbox(voter).of("VOTE_OPENED")).hasSize(1);
             assertThat(new Inbox(voter).of("VOTE_ENDS_SOON")).isEmpty();
+        }
+    }
+
+    @Test
+    void thoseWhoHaveVotedAreToldOnceOfEachWithdrawalSinceTheStart() {
+        platform.missingVoters(id, List.of());
+        String address = platform.reach(voters.getFirst(), "en", "Ada");
+        events.published(id, space.id(), author, TITLE, Events.inHours(12));
+        events.started(id, space.id(), Events.now());
+
+        events.withdrawn(id, space.id(), 1, "Early", Events.inHours(-1));
+        events.withdrawn(id, space.id(), 2, "Noor", Events.now());
+        assertThat(new SentMails(mailbox).await(address, "Noor has withdrawn").getText())
+                .contains("change your ballot");
+        events.withdrawn(id, space.id(), 2, "Noor", Events.now());
+        events.withdrawn(id, space.id(), 3, "ليلى", Events.now());
+
+        for (UUID voter : voters) {
+            assertThat(new Inbox(voter).await("VOTE_OPENED", 2))
+                    .extracting(one -> one.get("reason"))
+                    .containsExactlyInAnyOrder("Noor", "ليلى");
         }
     }
 

@@ -225,6 +225,17 @@ public final class Events {
                         .formatted(id, spaceId, startedAt));
     }
 
+    public UUID withdrawn(UUID id, UUID spaceId, int choice, String candidate, Instant at) {
+        return send(
+                PROPOSALS,
+                "proposal.candidate-withdrawn.v1",
+                id,
+                """
+                {"proposalId":"%s","spaceId":"%s","choice":%d,"candidate":"%s","changeable":true,"withdrawnAt":"%s"}\
+                """
+                        .formatted(id, spaceId, choice, candidate, at));
+    }
+
     public UUID extended(UUID id, UUID spaceId, Instant endsAt) {
         return send(
                 PROPOSALS,

@@ -102,6 +102,14 @@ class InviteeMailIT {
     }
 
     @Test
+    void anInviteeIsToldOfAWithdrawal() {
+        events.withdrawn(id, space.id(), 2, "Noor", Events.now());
+
+        assertThat(sent.await(address, "Noor has withdrawn").getText())
+                .contains("/link?proposal=" + id + "#token-" + link);
+    }
+
+    @Test
     void unsubscribingEndsTheseMails() {
         String header =
                 Objects.requireNonNull(

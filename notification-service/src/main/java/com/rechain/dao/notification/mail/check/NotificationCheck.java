@@ -64,11 +64,11 @@ public class NotificationCheck {
     }
 
     /** Each vote is asked for once, and only a person's latest request to join is open. */
-    private static List<Notification> withoutRepeats(List<Notification> all) {
+    static List<Notification> withoutRepeats(List<Notification> all) {
         Map<Object, Notification> once = new LinkedHashMap<>();
         for (Notification one : all) {
             NotificationEvent news = one.news();
-            if (news.kind().asksToVote()) {
+            if (news.kind().asksToVote() && !news.isWithdrawal()) {
                 once.putIfAbsent(Objects.requireNonNull(news.proposalId()), one);
             } else {
                 once.put(

@@ -64,7 +64,8 @@ final class NotificationRules {
         return proposal != null
                 && proposal.isOpenAt(facts.now())
                 && reader().isMember()
-                && facts.missingVoters().apply(proposal.id()).contains(person.id());
+                && (news.isWithdrawal()
+                        || facts.missingVoters().apply(proposal.id()).contains(person.id()));
     }
 
     private boolean isDelegate() {
@@ -97,7 +98,9 @@ final class NotificationRules {
                     ROLE,
                     BEGIN,
                     CONTINUE,
-                    OPEN ->
+                    OPEN,
+                    WITHDRAWAL,
+                    WITHDRAWAL_CHANGEABLE ->
                     throw new IllegalStateException(news.variant() + " is no act of moderators");
         };
     }

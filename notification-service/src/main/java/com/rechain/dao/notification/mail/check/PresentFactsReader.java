@@ -109,7 +109,10 @@ public class PresentFactsReader {
             List<UUID> readers =
                     readers(
                             all,
-                            news -> news.kind() == kind && proposalId.equals(news.proposalId()));
+                            news ->
+                                    news.kind() == kind
+                                            && !news.isWithdrawal()
+                                            && proposalId.equals(news.proposalId()));
             // A represented member still learns of the vote, and can overrule the delegate.
             boolean withRepresented = kind == NotificationKind.VOTE_OPENED;
             missing.addAll(

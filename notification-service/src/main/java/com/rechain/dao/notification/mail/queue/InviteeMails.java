@@ -91,6 +91,7 @@ public class InviteeMails {
                         id(mail, "spaceId"),
                         id(mail, "proposalId"))
                 .of(variant == null ? null : Variant.valueOf(variant))
+                .because(values.get("reason"))
                 .by(values.containsKey("actorId") ? id(mail, "actorId") : null);
     }
 
@@ -101,6 +102,7 @@ public class InviteeMails {
         values.put("spaceId", news.spaceId());
         values.put("proposalId", news.proposalId());
         values.put("variant", news.variant());
+        values.put("reason", news.reason());
         values.put("actorId", news.actorId());
         values.values().removeIf(Objects::isNull);
         return json.valueToTree(values).toString();

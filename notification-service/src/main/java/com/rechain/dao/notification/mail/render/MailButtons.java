@@ -99,7 +99,8 @@ class MailButtons {
 
     private Link aboutProposal(NotificationEvent news, UUID id, Language language) {
         if (news.kind().asksToVote()) {
-            return toProposal(id, "#vote", language, "button.vote");
+            return toProposal(
+                    id, "#vote", language, news.isWithdrawal() ? "button.election" : "button.vote");
         }
         if (news.kind() == NotificationKind.TRUSTEE) {
             return toProposal(id, "#open-result", language, "button.open-result");

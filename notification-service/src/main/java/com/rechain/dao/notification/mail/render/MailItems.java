@@ -19,6 +19,7 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Writes what a mail says about one notification. */
@@ -94,7 +95,7 @@ class MailItems {
 
     private List<String> reason(NotificationEvent news, Language language) {
         String reason = news.reason();
-        if (reason == null || reason.isBlank()) {
+        if (reason == null || reason.isBlank() || news.isWithdrawal()) {
             return List.of();
         }
         boolean isMessage =
@@ -115,6 +116,9 @@ class MailItems {
         String name = actor == null ? null : actor.displayName();
         values.put("space", space == null ? phrases.text(language, "space") : space);
         values.put("actor", name == null ? phrases.text(language, "someone") : name);
+        if (news.isWithdrawal()) {
+            values.put("candidate", Objects.requireNonNull(news.reason()));
+        }
         ChangedValue change = news.change();
         if (change != null) {
             values.put("before", changedValue(news, change.before(), language));

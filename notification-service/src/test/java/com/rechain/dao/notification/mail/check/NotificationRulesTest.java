@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,6 +41,8 @@ class NotificationRulesTest {
                     JOIN_REQUESTED   |                    | ADMIN asks         | MODERATOR asks
                     JOIN_REQUESTED   |                    | OWNER asks         | OWNER
                     VOTE_OPENED      |                    | MEMBER             | public
+                    VOTE_OPENED      | WITHDRAWAL         | MEMBER voted       | MEMBER over
+                    VOTE_OPENED   | WITHDRAWAL_CHANGEABLE | MEMBER voted       | public
                     VOTE_ENDS_SOON   |                    | MEMBER             | MEMBER voted
                     VOTE_ENDS_SOON   |                    | MEMBER             | MEMBER over
                     DELEGATION       | TAKEN_BACK         | MEMBER             | public
@@ -77,6 +81,29 @@ class NotificationRulesTest {
 
         assertThat(new NotificationRules(notification, ada, facts(holds)).isTrue()).isTrue();
         assertThat(new NotificationRules(notification, ada, facts(fails)).isTrue()).isFalse();
+    }
+
+    @Test
+    void aSummaryKeepsEachWithdrawalBesideTheStartOfItsVote() {
+        NotificationEvent start =
+                NotificationEvent.ofProposal(
+                        NotificationKind.VOTE_OPENED, PROPOSAL, SPACE, PROPOSAL);
+        NotificationEvent withdrawal = start.of(Variant.WITHDRAWAL);
+        List<Notification> all =
+                Stream.of(start, withdrawal.because("Noor"), withdrawal.because("Ben"))
+                        .map(news ->
+                                new Notification(
+                                        UUID.randomUUID(),
+                                        READER,
+                                        news,
+                                        NOW,
+                                        null,
+                                        null,
+                                        null,
+                                        null))
+                        .toList();
+
+        assertThat(NotificationCheck.withoutRepeats(all)).isEqualTo(all);
     }
 
     /** The facts that these words name. A word in capitals is the role of the reader. */

@@ -6,6 +6,7 @@ import com.rechain.dao.notification.phrase.Language;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,30 @@ class MailWordsTest {
         assertThat(Stream.of(shown.split("\\s+")).filter(word -> word.matches(".*[\\p{L}\\d].*")))
                 .hasSize(words);
         assertThat(shown).contains(needed);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWithdrawalNamesItsCandidateAndNeedsNoSignIn(Language language) throws IOException {
+        for (String variant : List.of("WITHDRAWAL", "WITHDRAWAL_CHANGEABLE")) {
+            RenderedMail mail = new SampleMails(language).of(variant);
+
+            assertThat(mail.subject()).contains("Noor <b>");
+            assertThat(mail.text())
+                    .containsOnlyOnce("Noor <b>")
+                    .containsOnlyOnce("https://dao.example/personal");
+        }
+    }
+
+    @Test
+    void aWithdrawalOffersAChangeOnlyIfTheRulesDo() throws IOException {
+        SampleMails mails = new SampleMails(Language.EN);
+
+        assertThat(mails.of("WITHDRAWAL_CHANGEABLE").text())
+                .contains("change your ballot until Thursday");
+        assertThat(mails.of("WITHDRAWAL").text())
+                .contains("See the election", "Do not forward")
+                .doesNotContain("change", "Vote now");
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import com.rechain.dao.notification.directory.SpaceName;
 import com.rechain.dao.notification.directory.VotePhase;
 import com.rechain.dao.notification.feed.Notification;
 import com.rechain.dao.notification.feed.NotificationEvent;
+import com.rechain.dao.notification.feed.Variant;
 import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.phrase.Language;
@@ -81,7 +82,12 @@ final class SampleMails {
                 switch (kind) {
                     case "BALLOT" -> ballot();
                     case "INVITATION" -> invitation();
-                    default -> news(NotificationKind.valueOf(kind));
+                    case "WITHDRAWAL", "WITHDRAWAL_CHANGEABLE" ->
+                            news(
+                                    event(NotificationKind.VOTE_OPENED)
+                                            .of(Variant.valueOf(kind))
+                                            .because("Noor <b>"));
+                    default -> news(event(NotificationKind.valueOf(kind)));
                 };
         return renderer.write(
                 reader.address(),
@@ -90,7 +96,11 @@ final class SampleMails {
                 kind.equals("BALLOT") ? null : "https://dao.example/unsubscribe");
     }
 
-    private MailContent news(NotificationKind kind) throws IOException {
+    private static NotificationEvent event(NotificationKind kind) {
+        return NotificationEvent.ofProposal(kind, ID, ID, ID);
+    }
+
+    private MailContent news(NotificationEvent news) throws IOException {
         ResultResponse result = new ObjectMapper().readValue(RESULT, ResultResponse.class);
         MailFacts facts =
                 new MailFacts(
@@ -102,7 +112,6 @@ final class SampleMails {
                         Map.of(),
                         _ -> Optional.of(result),
                         _ -> Map.of(ID, "/personal"));
-        NotificationEvent news = NotificationEvent.ofProposal(kind, ID, ID, ID);
         Notification one = new Notification(ID, ID, news, END, null, null, null, null);
         return new NotificationMailComposer(
                         phrases, new MailItems(phrases, buttons, times), renderer, null, null)

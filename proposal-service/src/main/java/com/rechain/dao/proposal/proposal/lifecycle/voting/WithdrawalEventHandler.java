@@ -4,30 +4,56 @@ import com.rechain.dao.platform.event.Event;
 import com.rechain.dao.platform.event.EventHandler;
 import com.rechain.dao.platform.event.EventPayloads;
 import com.rechain.dao.platform.event.PoisonEventException;
+import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
+import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.proposal.state.Transition;
+import com.rechain.dao.tally.rules.ChangeOfVote;
+import com.rechain.dao.tally.rules.Rules;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Notes in a proposal that one of its candidates has withdrawn. */
+/**
+ * Notes in a proposal that one of its candidates has withdrawn, and passes that on to
+ * notification-service, which does not read the topic of ballots.
+ */
 @ApplicationScoped
 public class WithdrawalEventHandler implements EventHandler {
 
     private final ProposalTransitions transitions;
+    private final StartAnnouncer starts;
+    private final Outbox outbox;
     private final EventPayloads payloads;
 
-    WithdrawalEventHandler(ProposalTransitions transitions, EventPayloads payloads) {
+    WithdrawalEventHandler(
+            ProposalTransitions transitions,
+            StartAnnouncer starts,
+            Outbox outbox,
+            EventPayloads payloads) {
         this.transitions = transitions;
+        this.starts = starts;
+        this.outbox = outbox;
         this.payloads = payloads;
     }
 
     /** The fields that are read from the event. */
-    record CandidateWithdrawn(@Nullable UUID proposalId, int choice) {}
+    record CandidateWithdrawn(
+            @Nullable UUID proposalId, int choice, @Nullable Instant withdrawnAt) {}
+
+    /** {@code proposal.candidate-withdrawn.v1}. */
+    record NamedWithdrawal(
+            UUID proposalId,
+            UUID spaceId,
+            int choice,
+            String candidate,
+            boolean changeable,
+            Instant withdrawnAt) {}
 
     @Override
     public Set<String> types() {
@@ -38,18 +64,36 @@ public class WithdrawalEventHandler implements EventHandler {
     public void handle(Event event) {
         CandidateWithdrawn withdrawn = payloads.read(event, CandidateWithdrawn.class);
         UUID proposalId = withdrawn.proposalId();
-        if (proposalId == null) {
-            throw new PoisonEventException("it has no proposalId");
+        Instant at = withdrawn.withdrawnAt();
+        if (proposalId == null || at == null) {
+            throw new PoisonEventException("it has no proposalId or no withdrawnAt");
         }
         transitions.withLock(
-                proposalId, (proposal, now) -> withdraw(proposal, withdrawn.choice(), now));
+                proposalId, (proposal, now) -> withdraw(proposal, withdrawn.choice(), at, now));
     }
 
-    private LifecycleOutcome withdraw(Proposal proposal, int choice, Instant now) {
+    private LifecycleOutcome withdraw(Proposal proposal, int choice, Instant at, Instant now) {
         if (choice < 1 || choice > proposal.wording().choices().size()) {
             throw new PoisonEventException("its choice is no option of the proposal");
         }
+        if (proposal.stateAt(now) == ProposalState.ACTIVE) {
+            // Voters are told only of a withdrawal that follows the event of the start.
+            starts.announceIfDue(proposal, now);
+        }
         proposal.withdraw(choice, now);
+        outbox.append(
+                "proposal.candidate-withdrawn.v1", proposal.id(), named(proposal, choice, at));
         return transitions.done(proposal, Transition.CANDIDATE_WITHDRAWN, now);
+    }
+
+    private static NamedWithdrawal named(Proposal proposal, int choice, Instant at) {
+        Rules rules = Rules.parse(Objects.requireNonNull(proposal.wording().rules())).orElseThrow();
+        return new NamedWithdrawal(
+                proposal.id(),
+                proposal.spaceId(),
+                choice,
+                proposal.wording().choices().get(choice - 1),
+                rules.changeOfVote() == ChangeOfVote.UNTIL_CLOSE,
+                at);
     }
 }

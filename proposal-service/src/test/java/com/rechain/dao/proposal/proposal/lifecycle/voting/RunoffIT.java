@@ -18,6 +18,7 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
+import com.rechain.dao.tally.rules.ChangeOfVote;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
@@ -36,6 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which ties are followed by a runoff, and what the runoff looks like. */
 @QuarkusTest
@@ -154,6 +157,27 @@ class RunoffIT {
                 .containsEntry("mostApprovals", "1");
         assertThat(next.getString("rules.secret")).isEqualTo("belenios-3.3.0");
         assertThat(next.getList("actions")).isNullOrEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNTIL_CLOSE, true", "NONE, false"})
+    void aWithdrawalIsPassedOnWithTheNameAndWhetherBallotsCanChange(
+            ChangeOfVote rule, boolean changeable) {
+        FakeSpace space = users.aSpace();
+        UUID author = space.aMember(5);
+        Map<String, Object> draft = choiceDraft(space.id());
+        draft.put("system", "approval");
+        draft.put("rules", Map.of("method", Map.of("seats", "1"), "changeOfVote", rule.code()));
+        UUID id = created(author, draft);
+        publish(author, id);
+
+        new FakeServiceEvents(backing).withdrawn(id, space.id(), 3, author);
+
+        String type = "proposal.candidate-withdrawn.v1";
+        String passed = new KafkaProbe(backing).await("proposal-events", type, id).value();
+        EventContract.assertKept(type, passed);
+        assertThat(JsonPath.from(passed).getString("candidate")).isEqualTo("Reed");
+        assertThat(JsonPath.from(passed).getBoolean("changeable")).isEqualTo(changeable);
     }
 
     @Test
