@@ -2,6 +2,7 @@ package com.rechain.dao.tally;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.tally.rules.Provisions;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -20,18 +22,25 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Programs that were written against a released version find every public type and member. Leaves
- * the list of this version in {@code target/tally-types.txt}.
+ * Programs that were written against a released version find every public type and member, and
+ * their record patterns and switches over sealed types compile. Leaves the list of this version in
+ * {@code target/tally-types.txt}.
  */
 class ReleasedTypesTest {
-    private static final Path CLASSES = Path.of("target/classes");
+
     private static final Path RELEASES = Path.of("../contracts/released");
     private static final String LIST = "tally-types.txt";
+
+    /** The list of this release has no shapes; those of later releases do. */
+    private static final Path SHAPES = RELEASES.resolve("685fd273.tally-shapes.txt");
+
+    /** The one exception, which ADR 0087 explains. */
+    private static final String LATER_PROVISIONS = " oneMemberOneVote leastBallots secondRound";
 
     @Test
     void everyPublicTypeAndMemberIsStillThere() throws Exception {
         SortedSet<String> offered = offered();
-        Files.write(CLASSES.resolveSibling(LIST), offered);
+        Files.write(Path.of("target", LIST), offered);
 
         assertThat(releases())
                 .isNotEmpty()
@@ -43,6 +52,19 @@ class ReleasedTypesTest {
                             .as("released, but missing now")
                             .isEmpty();
                 });
+    }
+
+    @Test
+    void recordsKeepTheirComponentsAndSealedTypesTheirCases() throws Exception {
+        SortedSet<String> offered = offered();
+        String provisions = Provisions.class.getName() + " ";
+
+        assertThat(Files.readAllLines(SHAPES))
+                .hasSizeGreaterThan(100)
+                .map(line -> line.startsWith(provisions) ? line + LATER_PROVISIONS : line)
+                .filteredOn(line -> !offered.contains(line))
+                .as("released, but of another shape now")
+                .isEmpty();
     }
 
     private static List<Path> releases() throws IOException {
@@ -63,15 +85,23 @@ class ReleasedTypesTest {
             Class<?> type = Class.forName(name);
             if (isOffered(type)) {
                 offered.add(name);
+                shape(type).map(shape -> name + " " + shape).ifPresent(offered::add);
                 members(type).map(member -> name + "#" + member).forEach(offered::add);
             }
         }
         return offered;
     }
 
-    private static List<String> classNames() throws IOException {
-        try (Stream<Path> files = Files.walk(CLASSES)) {
-            return files.map(file -> CLASSES.relativize(file).toString())
+    private static List<String> classNames() throws Exception {
+        Path classes =
+                Path.of(
+                        Provisions.class
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toURI());
+        try (Stream<Path> files = Files.walk(classes)) {
+            return files.map(file -> classes.relativize(file).toString())
                     .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))
                     .map(file -> file.substring(0, file.length() - 6).replace('/', '.'))
                     .toList();
@@ -83,9 +113,32 @@ class ReleasedTypesTest {
         return Modifier.isPublic(type.getModifiers()) && (outer == null || isOffered(outer));
     }
 
+    /** The types of the components are those of their accessors, which are among the members. */
+    private static Optional<String> shape(Class<?> type) {
+        if (type.isRecord()) {
+            return Optional.of(
+                    Arrays.stream(type.getRecordComponents())
+                            .map(component -> " " + component.getName())
+                            .collect(Collectors.joining("", "record", "")));
+        }
+        if (type.isSealed() && !type.isEnum()) {
+            return Optional.of(
+                    Arrays.stream(type.getPermittedSubclasses())
+                            .map(Class::getSimpleName)
+                            .sorted()
+                            .collect(Collectors.joining(" ", "permits ", "")));
+        }
+        return Optional.empty();
+    }
+
     private static Stream<String> members(Class<?> type) {
+        // A method that has moved up to an interface still compiles and links.
+        Stream<Method> inherited =
+                Arrays.stream(type.getMethods())
+                        .filter(method ->
+                                method.getDeclaringClass().getName().startsWith("com.rechain."));
         Stream<String> methods =
-                Arrays.stream(type.getDeclaredMethods())
+                Stream.concat(Arrays.stream(type.getDeclaredMethods()), inherited)
                         .filter(method -> isOffered(method) && !method.isSynthetic())
                         .map(method -> method.getName() + signature(method) + result(method));
         Stream<String> constructors =

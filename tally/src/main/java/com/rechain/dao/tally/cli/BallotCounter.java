@@ -9,8 +9,9 @@ import com.rechain.dao.tally.ballot.Weights;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.outcome.DecidedBy;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.ResultJson;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Counts the ballots of a vote file one by one, or rejects them with the rule that they break. */
 final class BallotCounter {
     private final Rules rules;
-    private final Eligible eligible;
+    private final Eligibility eligible;
     private final int options;
     private final VotingSystem system;
     private final Tally tally;
@@ -32,7 +33,7 @@ final class BallotCounter {
     /**
      * @param placeFormat how the warning names a position, such as {@code line %d}
      */
-    BallotCounter(Rules rules, Eligible eligible, int options, String placeFormat) {
+    BallotCounter(Rules rules, Eligibility eligible, int options, String placeFormat) {
         rejected = new RejectedBallots(placeFormat);
         this.rules = rules;
         this.eligible = eligible;
@@ -80,7 +81,7 @@ final class BallotCounter {
                     "Only candidates of an election with seats can withdraw.");
         }
         Decision decision = system.decide(tally, options, rules, eligible);
-        ObjectNode result = ResultJson.of(rules, choices, eligible, decision);
+        ObjectNode result = ResultJson.of(rules, choices, eligible, Ruling.counted(decision));
         result.put("decidedBy", DecidedBy.of(result).name());
         rejected.write(result.putArray("rejected"));
         return new CountResult(result, rejected.warning(tally.total()));

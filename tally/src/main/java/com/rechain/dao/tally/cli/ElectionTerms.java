@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.rules.Rules;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -95,7 +95,7 @@ final class ElectionTerms {
     }
 
     /** Without options, the electorate is those who have voted. */
-    static Eligible eligible(Count total, Options options) throws BadFileException {
+    static Eligibility eligible(Count total, Options options) throws BadFileException {
         Optional<String> voters = options.text("--eligible-voters");
         Optional<String> weight = options.text("--eligible-weight");
         boolean isOneEach = total.weight().equals(BigInteger.valueOf(total.ballots()));

@@ -5,6 +5,7 @@ import com.rechain.dao.tally.json.Coded;
 import com.rechain.dao.tally.json.ObjectReader;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.UnicodeText;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -54,7 +55,7 @@ final class TermsReader {
         };
     }
 
-    static Eligible eligible(JsonNode given) throws BadFileException {
+    static Eligibility eligible(JsonNode given) throws BadFileException {
         ObjectReader reader = ObjectReader.of(WholeNumbers.inTerms(given));
         reader.only("weight", "voters", "represented", "proxyBallots", "withdrawn");
         Optional<BigInteger> weight = reader.sum("weight");
@@ -67,7 +68,9 @@ final class TermsReader {
 
             throw BadFileException.of("eligible", reader.faults().getFirst());
         }
-        return new Eligible(weight.get(), voters.get(), represented, proxyBallots, withdrawn);
+        return new Eligible(weight.get(), voters.get(), represented)
+                .withProxyBallots(proxyBallots)
+                .withWithdrawn(withdrawn);
     }
 
     private static long count(ObjectReader reader, String field) {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class VoteFile {
     private @Nullable List<String> choices;
     private @Nullable Rules rules;
-    private @Nullable Eligible eligible;
+    private @Nullable Eligibility eligible;
     private @Nullable BallotCounter counter;
     private boolean ballotsPassed;
 

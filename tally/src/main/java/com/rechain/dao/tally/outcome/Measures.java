@@ -24,8 +24,31 @@ public record Measures(
         Count cast,
         Eligible eligible) {
 
+    /**
+     * Ballots of proxies without a vote of their own count with their weight, but not in number.
+     */
+    public Measures(
+            Rational inFavour,
+            Rational against,
+            Rational vetoing,
+            Rational abstaining,
+            Count cast,
+            Eligibility eligible) {
+        this(
+                inFavour,
+                against,
+                vetoing,
+                abstaining,
+                new Count(cast.weight(), eligible.present(cast)),
+                new Eligible(eligible.weight(), eligible.voters(), eligible.represented()));
+    }
+
     /** The measures of a vote for or against. */
     public static Measures ofBasic(OptionTally tally, Eligible eligible) {
+        return ofBasic(tally, (Eligibility) eligible);
+    }
+
+    public static Measures ofBasic(OptionTally tally, Eligibility eligible) {
         List<Rational> scores = tally.scores().stream().map(Rational::of).toList();
         Rational vetoing = score(scores, 4);
         return new Measures(
@@ -45,6 +68,10 @@ public record Measures(
      * The measures of a vote among options. The score of the leading option counts as in favour.
      */
     public static Measures ofLeader(Count cast, Rational best, Eligible eligible) {
+        return ofLeader(cast, best, (Eligibility) eligible);
+    }
+
+    public static Measures ofLeader(Count cast, Rational best, Eligibility eligible) {
         Rational rest = Rational.of(cast.weight()).minus(best);
         return new Measures(best, rest, Rational.ZERO, Rational.ZERO, cast, eligible);
     }
@@ -55,9 +82,8 @@ public record Measures(
             case FOR_ABSTAIN -> inFavour.plus(abstaining);
             case FOR -> inFavour;
             case AGAINST -> against;
-            case TURNOUT -> Rational.of(eligible.present(cast));
-            case PRESENT_OR_REPRESENTED ->
-                    Rational.of(eligible.present(cast) + eligible.represented());
+            case TURNOUT -> Rational.of(cast.ballots());
+            case PRESENT_OR_REPRESENTED -> Rational.of(cast.ballots() + eligible.represented());
         };
     }
 

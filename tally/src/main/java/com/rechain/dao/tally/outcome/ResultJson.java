@@ -17,9 +17,41 @@ public final class ResultJson {
      */
     public static ObjectNode of(
             Rules rules, List<String> choices, Eligible eligible, Decision decision) {
+        return of(rules, choices, eligible, Ruling.counted(decision));
+    }
+
+    /** The same with proxies, withdrawals or totals that stay encrypted. */
+    public static ObjectNode of(
+            Rules rules, List<String> choices, Eligibility eligible, Ruling ruling) {
+        Decision decision = ruling.decision();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("system", rules.system().code());
         json.put("rulesHash", rules.hash());
+        writeEligible(json, rules, eligible);
+        json.putObject("cast")
+                .put("weight", decision.cast().weight().toString())
+                .put("ballots", Long.toString(decision.cast().ballots()));
+        writeScores(json.putArray("scores"), choices, decision);
+        TraceJson.write(decision.trace(), json);
+        for (int candidate : SecondRound.candidates(rules, eligible, decision)) {
+            json.withArray("/election/secondRound").add(candidate);
+        }
+        if (ruling.sealed() != null) {
+            json.put("sealed", ruling.sealed().name());
+        }
+        json.set("quorum", decision.quorum().toJson());
+        decision.approval().ifPresent(approval -> json.set("approval", approval.toJson()));
+        Bars bars = decision.bars();
+        bars.minimum().ifPresent(minimum -> json.set("minimumApproval", minimum.toJson()));
+        bars.veto().ifPresent(veto -> json.set("veto", veto.toJson()));
+        decision.winners().forEach(json.putArray("winners")::add);
+        decision.tied().forEach(json.putArray("tied")::add);
+        decision.drawn().ifPresent(drawn -> json.put("drawn", drawn));
+        json.put("outcome", decision.verdict().name());
+        return json;
+    }
+
+    private static void writeEligible(ObjectNode json, Rules rules, Eligibility eligible) {
         ObjectNode electorate =
                 json.putObject("eligible")
                         .put("weight", eligible.weight().toString())
@@ -33,21 +65,6 @@ public final class ResultJson {
         if (!eligible.withdrawn().isEmpty()) {
             eligible.withdrawn().forEach(electorate.putArray("withdrawn")::add);
         }
-        json.putObject("cast")
-                .put("weight", decision.cast().weight().toString())
-                .put("ballots", Long.toString(decision.cast().ballots()));
-        writeScores(json.putArray("scores"), choices, decision);
-        TraceJson.write(decision.trace(), json);
-        json.set("quorum", decision.quorum().toJson());
-        decision.approval().ifPresent(approval -> json.set("approval", approval.toJson()));
-        Bars bars = decision.bars();
-        bars.minimum().ifPresent(minimum -> json.set("minimumApproval", minimum.toJson()));
-        bars.veto().ifPresent(veto -> json.set("veto", veto.toJson()));
-        decision.winners().forEach(json.putArray("winners")::add);
-        decision.tied().forEach(json.putArray("tied")::add);
-        decision.drawn().ifPresent(drawn -> json.put("drawn", drawn));
-        json.put("outcome", decision.verdict().name());
-        return json;
     }
 
     private static void writeScores(ArrayNode target, List<String> choices, Decision decision) {

@@ -16,14 +16,6 @@ public sealed interface Trace {
     /** The scores are sums. */
     record Summed() implements Trace {}
 
-    /** The totals of a secret vote were never decrypted, so all scores are zero. */
-    enum Sealed implements Trace {
-        /** The quorum is missed, whatever the ballots say. */
-        QUORUM,
-        /** There are fewer ballots than the rules need to keep them secret. */
-        FEW_BALLOTS
-    }
-
     /**
      * Rounds of election and elimination, in their order.
      *
@@ -87,18 +79,10 @@ public sealed interface Trace {
      *
      * @param blank the weight of the blank ballots
      * @param tooFew the candidates who have no vote, or miss a threshold of the rules
-     * @param secondRound the candidates of the second round; empty if none follows
      */
-    record Election(int seats, BigInteger blank, List<Integer> tooFew, List<Integer> secondRound)
-            implements Trace {
-
+    record Election(int seats, BigInteger blank, List<Integer> tooFew) implements Trace {
         public Election {
             tooFew = List.copyOf(tooFew);
-            secondRound = List.copyOf(secondRound);
-        }
-
-        public Election(int seats, BigInteger blank, List<Integer> tooFew) {
-            this(seats, blank, tooFew, List.of());
         }
     }
 

@@ -14,7 +14,6 @@ final class TraceJson {
     static void write(Trace trace, ObjectNode target) {
         switch (trace) {
             case Trace.Summed() -> {}
-            case Trace.Sealed why -> target.put("sealed", why.name());
             case Trace.Rounds(var quota, var rounds) -> {
                 if (quota != null) {
                     target.put("quota", quota.toString());
@@ -33,19 +32,17 @@ final class TraceJson {
                             array.addObject().put("choice", option).put("by", why.name()));
                 }
             }
-            case Trace.Election election -> write(election, target.putObject("election"));
+            case Trace.Election(int seats, var blank, var tooFew) ->
+                    tooFew.forEach(
+                            target.putObject("election")
+                                            .put("seats", seats)
+                                            .put("blank", blank.toString())
+                                            .putArray("tooFew")
+                                    ::add);
             case Trace.Spending(var offers) -> {
                 ArrayNode array = target.putArray("spending");
                 offers.forEach(offer -> write(offer, array.addObject()));
             }
-        }
-    }
-
-    private static void write(Trace.Election election, ObjectNode target) {
-        target.put("seats", election.seats()).put("blank", election.blank().toString());
-        election.tooFew().forEach(target.putArray("tooFew")::add);
-        if (!election.secondRound().isEmpty()) {
-            election.secondRound().forEach(target.putArray("secondRound")::add);
         }
     }
 

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.outcome.ResultJson;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.rules.Rules;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +35,12 @@ public record CertifiedResult(
 
     /** The canonical result. The same rules, electorate and ballots always give the same bytes. */
     public String document(Eligible eligible, @Nullable String electorateRoot, Decision decision) {
-        return framed(ResultJson.of(rules, choices, eligible, decision), electorateRoot);
+        return document(eligible, electorateRoot, Ruling.counted(decision));
+    }
+
+    /** The same with proxies, withdrawals or totals that stay encrypted. */
+    public String document(Eligibility eligible, @Nullable String electorateRoot, Ruling ruling) {
+        return framed(ResultJson.of(rules, choices, eligible, ruling), electorateRoot);
     }
 
     /** What the result of a secret vote will say besides its count, while that is encrypted. */

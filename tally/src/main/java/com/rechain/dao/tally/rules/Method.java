@@ -101,18 +101,9 @@ public sealed interface Method {
      * @param none whether a ballot can be blank
      * @param mostApprovals how many candidates a ballot can name
      * @param shuffled whether each voter sees the candidates in another order
-     * @param secondRound whether another vote fills the seats for which too few reach the
-     *     thresholds
      */
-    record Electing(
-            boolean none, int mostApprovals, int seats, boolean shuffled, boolean secondRound)
-            implements Method {
-
-        /** An election of one round. */
-        public Electing(boolean none, int mostApprovals, int seats, boolean shuffled) {
-            this(none, mostApprovals, seats, shuffled, false);
-        }
-    }
+    record Electing(boolean none, int mostApprovals, int seats, boolean shuffled)
+            implements Method {}
 
     /**
      * Quadratic.

@@ -24,7 +24,11 @@ final class MethodJson {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         switch (method) {
             case Approving(boolean none) -> json.put("none", none);
-            case Method.Electing election -> electing(election, json);
+            case Method.Electing e ->
+                    json.put("none", e.none())
+                            .put("mostApprovals", Integer.toString(e.mostApprovals()))
+                            .put("seats", Integer.toString(e.seats()))
+                            .put("shuffled", e.shuffled());
             case Roots(boolean normalised) -> json.put("normalised", normalised);
             case Scoring(long most) -> json.put("most", Long.toString(most));
             case Positions p ->
@@ -47,16 +51,6 @@ final class MethodJson {
                             .put("strength", p.strength().code());
         }
         return json;
-    }
-
-    private static void electing(Method.Electing election, ObjectNode json) {
-        json.put("none", election.none())
-                .put("mostApprovals", Integer.toString(election.mostApprovals()))
-                .put("seats", Integer.toString(election.seats()))
-                .put("shuffled", election.shuffled());
-        if (election.secondRound()) {
-            json.put("secondRound", true);
-        }
     }
 
     private static void runoff(Runoff runoff, ObjectNode json) {

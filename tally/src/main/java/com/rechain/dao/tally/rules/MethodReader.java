@@ -47,7 +47,10 @@ final class MethodReader {
                         ? reader.whole("mostApprovals", 1, MAX_APPROVALS)
                         : seats;
         boolean shuffled = reader.has("shuffled") && reader.flag("shuffled").orElse(false);
-        boolean secondRound = reader.has("secondRound") && reader.flag("secondRound").orElse(false);
+        if (reader.has("secondRound")) {
+            // Only checked here: the value is one of the provisions.
+            reader.flag("secondRound");
+        }
         return complete(
                 reader,
                 () ->
@@ -55,8 +58,7 @@ final class MethodReader {
                                 none.get(),
                                 most.get().intValue(),
                                 seats.get().intValue(),
-                                shuffled,
-                                secondRound));
+                                shuffled));
     }
 
     private static Optional<Method> budget(ObjectReader reader) {

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param oneMemberOneVote whether each voter has one whole vote, whatever weight the space gives
  *     them
  * @param leastBallots the number of secret ballots below which no total is decrypted
+ * @param secondRound whether another vote fills the seats for which too few reach the thresholds;
+ *     in JSON, it is a field of {@code method}
  */
 public record Provisions(
         @Nullable VetoRule veto,
@@ -32,7 +34,8 @@ public record Provisions(
         boolean inviteesEligible,
         @Nullable SecretProtocol secret,
         boolean oneMemberOneVote,
-        long leastBallots) {
+        long leastBallots,
+        boolean secondRound) {
 
     /** The default values. */
     public static final Provisions USUAL =
@@ -60,7 +63,8 @@ public record Provisions(
                 inviteesEligible,
                 secret,
                 false,
-                1);
+                1,
+                false);
     }
 
     /** Provisions of a vote that is not secret. */

@@ -16,7 +16,7 @@ final class ProvisionsReader {
         this.reader = reader;
     }
 
-    Provisions read(Optional<ChangeOfVote> change, Optional<TieRule> ties) {
+    Provisions read(Optional<ChangeOfVote> change, Optional<TieRule> ties, boolean secondRound) {
         return new Provisions(
                 part("veto", VetoRule::read),
                 part("defaultOption", DefaultOption::read),
@@ -31,7 +31,8 @@ final class ProvisionsReader {
                         ? reader.coded("secret", SecretProtocol.class).orElse(null)
                         : null,
                 flag("oneMemberOneVote"),
-                leastBallots());
+                leastBallots(),
+                secondRound);
     }
 
     private long leastBallots() {

@@ -199,6 +199,9 @@ public record Rules(
         if (method != null) {
             json.set("method", MethodJson.of(method));
         }
+        if (hasSecondRound()) {
+            json.withObjectProperty("method").put("secondRound", true);
+        }
         quorum.write(json.putObject("quorum"));
         if (approval != null) {
             approval.write(json.putObject("approval"));
@@ -262,6 +265,11 @@ public record Rules(
             case Method.Seats election -> election.seats();
             case null, default -> 0;
         };
+    }
+
+    /** Whether another vote fills the seats for which too few reach the thresholds. */
+    public boolean hasSecondRound() {
+        return method instanceof Method.Electing && provisions.secondRound();
     }
 
     /** Whether the vote fills seats. */

@@ -8,9 +8,11 @@ import java.util.Optional;
 /** Reads {@link Rules}, and collects all faults. */
 final class RulesReader {
 
+    private final JsonNode json;
     private final ObjectReader reader;
 
     RulesReader(JsonNode json) {
+        this.json = json;
         this.reader = ObjectReader.of(json);
     }
 
@@ -50,7 +52,9 @@ final class RulesReader {
         Optional<ChangeOfVote> changeOfVote = reader.coded("changeOfVote", ChangeOfVote.class);
         Optional<Visibility> visibility = reader.coded("visibility", Visibility.class);
         Optional<TieRule> ties = reader.coded("ties", TieRule.class);
-        Provisions provisions = new ProvisionsReader(reader).read(changeOfVote, ties);
+        Provisions provisions =
+                new ProvisionsReader(reader)
+                        .read(changeOfVote, ties, json.at("/method/secondRound").booleanValue());
         Edition edition =
                 reader.has("edition")
                         ? reader.coded("edition", Edition.class).orElse(Edition.CURRENT)

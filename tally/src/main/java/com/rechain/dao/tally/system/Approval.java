@@ -8,7 +8,7 @@ import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * Shares are taken of the weight cast. An empty ballot is refused, unless the rules allow it; then
  * it counts in the turnout. With seats in the rules, it is a {@link SeatElection}.
  */
-public record Approval() implements VotingSystem, SummedSystem {
+public record Approval() implements VotingSystem, SecretSystem {
 
     @Override
     public SystemName name() {
@@ -83,12 +83,12 @@ public record Approval() implements VotingSystem, SummedSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         return decide(sums((PatternTally) tally, options), rules, eligible);
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
         return rules.method() instanceof Method.Electing election
                 ? new SeatElection(election, sums, rules, eligible).decide()
                 : SingleWinnerDecision.decide(

@@ -17,7 +17,7 @@ import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Bars;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.outcome.Verdict;
@@ -39,7 +39,7 @@ import java.util.Optional;
  * Equal weight for and against is a tie only if a little more in favour would have been enough. If
  * two thirds are required, it is a defeat.
  */
-public record Basic() implements VotingSystem, SummedSystem {
+public record Basic() implements VotingSystem, SecretSystem {
 
     public static final int FOR = 1;
     public static final int AGAINST = 2;
@@ -80,23 +80,24 @@ public record Basic() implements VotingSystem, SummedSystem {
     }
 
     @Override
-    public Arithmetic quorum(Tally tally, Rules rules, Eligible eligible) {
+    public Arithmetic quorum(Tally tally, Rules rules, Eligibility eligible) {
         return Arithmetic.quorum(rules.quorum(), Measures.ofBasic((OptionTally) tally, eligible));
     }
 
     @Override
-    public Optional<EarlyEnd> endsEarly(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Optional<EarlyEnd> endsEarly(
+            Tally tally, int options, Rules rules, Eligibility eligible) {
         Measures now = Measures.ofBasic((OptionTally) tally, eligible);
         return EarlyDecision.ofBasic(rules, now, decide(tally, options, rules, eligible).verdict());
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
         return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         OptionTally counted = (OptionTally) tally;
         Measures measures = Measures.ofBasic(counted, eligible);
         Bars bars = Bars.of(rules, measures);

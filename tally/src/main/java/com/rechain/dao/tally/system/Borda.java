@@ -7,7 +7,7 @@ import com.rechain.dao.tally.ballot.PatternTally;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
@@ -34,7 +34,7 @@ public record Borda() implements VotingSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         Method.Positions method = (Method.Positions) VotingSystem.method(rules);
         boolean shareRest = method.unranked() == Method.Unranked.EQUAL_LAST;
         OptionSums halves = new OptionSums(options);

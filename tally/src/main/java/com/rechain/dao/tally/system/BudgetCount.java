@@ -3,7 +3,7 @@ package com.rechain.dao.tally.system;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Bars;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.outcome.Trace.Answer;
@@ -22,12 +22,12 @@ final class BudgetCount {
     private final Method.Budget method;
     private final Rules rules;
     private final Count cast;
-    private final Eligible eligible;
+    private final Eligibility eligible;
     private final List<Trace.Offer> offers = new ArrayList<>();
     private BigInteger left;
     private boolean ended;
 
-    BudgetCount(Method.Budget method, Rules rules, Count cast, Eligible eligible) {
+    BudgetCount(Method.Budget method, Rules rules, Count cast, Eligibility eligible) {
         this.method = method;
         this.rules = rules;
         this.cast = cast;

@@ -1,6 +1,6 @@
 package com.rechain.dao.tally.system;
 
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.DefaultOption;
 import com.rechain.dao.tally.rules.OptionQuorum;
@@ -23,7 +23,8 @@ final class DefaultOptionCheck {
      * The options that are dropped, counted from 1, each with the reason. None if the rules do not
      * require this comparison.
      */
-    static SortedMap<Integer, Trace.Drop> dropped(PairSums pairs, Rules rules, Eligible eligible) {
+    static SortedMap<Integer, Trace.Drop> dropped(
+            PairSums pairs, Rules rules, Eligibility eligible) {
         SortedMap<Integer, Trace.Drop> dropped = new TreeMap<>();
         DefaultOption none = rules.provisions().defaultOption();
         if (none == null || !none.isHurdle()) {

@@ -4,7 +4,7 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Bars;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.outcome.Verdict;
 import com.rechain.dao.tally.rules.EndingRule;
@@ -58,7 +58,7 @@ final class EarlyDecision {
      * remaining weight could go to the second option, or not be cast at all.
      */
     static Optional<EarlyEnd> ofLeader(
-            Rules rules, Count cast, Rational best, Rational second, Eligible eligible) {
+            Rules rules, Count cast, Rational best, Rational second, Eligibility eligible) {
         Rational left = Rational.of(left(cast, eligible));
         Measures now = Measures.ofLeader(cast, best, eligible);
         List<Bars> bars = corners(now).stream().map(corner -> Bars.of(rules, corner)).toList();
@@ -123,7 +123,7 @@ final class EarlyDecision {
         return corners;
     }
 
-    private static BigInteger left(Count cast, Eligible eligible) {
+    private static BigInteger left(Count cast, Eligibility eligible) {
         return eligible.weight().subtract(cast.weight()).max(BigInteger.ZERO);
     }
 

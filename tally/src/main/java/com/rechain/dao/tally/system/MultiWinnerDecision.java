@@ -5,7 +5,7 @@ import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Bars;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.outcome.Verdict;
@@ -39,7 +39,7 @@ final class MultiWinnerDecision {
             Chosen chosen,
             Count cast,
             Rules rules,
-            Eligible eligible,
+            Eligibility eligible,
             Trace trace) {
         Measures measures = Measures.ofLeader(cast, Rational.ZERO, eligible);
         Arithmetic quorum = Arithmetic.quorum(rules.quorum(), measures);

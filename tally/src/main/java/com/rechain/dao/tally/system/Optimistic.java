@@ -10,7 +10,7 @@ import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Bars;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.outcome.Verdict;
@@ -24,7 +24,7 @@ import java.util.Optional;
  * its quorum is always AGAINST: the quorum says how much an objection needs, as in Agora's
  * optimistic votes and Snapshot's "rejection". Without any ballot the proposal passes.
  */
-public record Optimistic() implements VotingSystem, SummedSystem {
+public record Optimistic() implements VotingSystem, SecretSystem {
 
     private static final Basic BALLOTS = new Basic();
 
@@ -49,22 +49,23 @@ public record Optimistic() implements VotingSystem, SummedSystem {
     }
 
     @Override
-    public Arithmetic quorum(Tally tally, Rules rules, Eligible eligible) {
+    public Arithmetic quorum(Tally tally, Rules rules, Eligibility eligible) {
         return BALLOTS.quorum(tally, rules, eligible);
     }
 
     @Override
-    public Optional<EarlyEnd> endsEarly(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Optional<EarlyEnd> endsEarly(
+            Tally tally, int options, Rules rules, Eligibility eligible) {
         return EarlyDecision.ofObjection(rules, Measures.ofBasic((OptionTally) tally, eligible));
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
         return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         OptionTally counted = (OptionTally) tally;
         Arithmetic objection = quorum(tally, rules, eligible);
         Verdict verdict = verdict(rules, objection);

@@ -7,7 +7,7 @@ import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -18,7 +18,7 @@ import com.rechain.dao.tally.rules.SystemName;
  * first, then the next, as long as the money lasts. Options below the thresholds of the rules are
  * not funded. The score of an option is the weight that approves of it.
  */
-public record ParticipatoryBudget() implements VotingSystem, SummedSystem {
+public record ParticipatoryBudget() implements VotingSystem, SecretSystem {
 
     @Override
     public SystemName name() {
@@ -43,12 +43,12 @@ public record ParticipatoryBudget() implements VotingSystem, SummedSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         return decide(Approval.sums((PatternTally) tally, options), rules, eligible);
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
         BudgetCount count = new BudgetCount(method(rules), rules, sums.cast(), eligible);
         count.spend(sums.scores());
         return MultiWinnerDecision.decide(

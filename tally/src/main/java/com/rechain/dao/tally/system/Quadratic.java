@@ -7,7 +7,7 @@ import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.ballot.WeightedPatternTally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
@@ -52,7 +52,7 @@ public record Quadratic() implements VotingSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         boolean normalised = ((Method.Roots) VotingSystem.method(rules)).normalised();
         BigInteger cast = tally.total().weight();
         List<Rational> raw =

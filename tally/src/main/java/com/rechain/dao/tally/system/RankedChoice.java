@@ -6,7 +6,7 @@ import com.rechain.dao.tally.ballot.PatternTally;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.rules.Edition;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
@@ -46,7 +46,7 @@ public record RankedChoice() implements VotingSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         RunoffCount count =
                 new RunoffCount(
                         options, (Method.Runoff) VotingSystem.method(rules), rules.edition());

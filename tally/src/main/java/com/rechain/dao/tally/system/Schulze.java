@@ -6,7 +6,7 @@ import com.rechain.dao.tally.ballot.PatternTally;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
@@ -41,7 +41,7 @@ public record Schulze() implements VotingSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         Method.Paths method = (Method.Paths) VotingSystem.method(rules);
         PairSums pairs = PairSums.of((PatternTally) tally, options, method.unranked());
         SortedMap<Integer, Trace.Drop> dropped = DefaultOptionCheck.dropped(pairs, rules, eligible);

@@ -7,7 +7,7 @@ import com.rechain.dao.tally.ballot.PatternTally;
 import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
@@ -18,7 +18,7 @@ import java.math.BigInteger;
  * Points from 0 to the rules' most for each option: score_i = Σ w_v · points_vi (range voting).
  * Options that a ballot does not name get nothing.
  */
-public record Score() implements VotingSystem, SummedSystem {
+public record Score() implements VotingSystem, SecretSystem {
 
     @Override
     public SystemName name() {
@@ -32,7 +32,7 @@ public record Score() implements VotingSystem, SummedSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         OptionSums sums = new OptionSums(options);
         ((PatternTally) tally)
                 .forEachWeight((choice, weight) ->
@@ -43,7 +43,7 @@ public record Score() implements VotingSystem, SummedSystem {
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
         return SingleWinnerDecision.decide(sums.scores(), sums.cast(), rules, eligible, Trace.NONE);
     }
 }

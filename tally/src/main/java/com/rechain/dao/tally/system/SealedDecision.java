@@ -6,8 +6,9 @@ import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Bars;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.outcome.Verdict;
 import com.rechain.dao.tally.rules.QuorumBase;
@@ -23,11 +24,12 @@ public final class SealedDecision {
     private SealedDecision() {}
 
     /** Empty if the totals are to be decrypted. */
-    public static Optional<Decision> of(Rules rules, int options, Count cast, Eligible eligible) {
+    public static Optional<Ruling> of(Rules rules, int options, Count cast, Eligibility eligible) {
         if (cast.isZero()) {
             Sums none =
                     new Sums(Collections.nCopies(options, BigInteger.ZERO), BigInteger.ZERO, cast);
-            return Optional.of(SummedSystem.of(rules).decide(none, rules, eligible));
+            return Optional.of(
+                    Ruling.counted(SecretSystem.of(rules).decide(none, rules, eligible)));
         }
         // The choices are unknown, so all weight counts for whatever the quorum measures.
         Rational all = Rational.of(cast.weight());
@@ -43,7 +45,7 @@ public final class SealedDecision {
             return Optional.empty();
         }
         Verdict verdict = verdict(rules, quorum);
-        return Optional.of(
+        Decision decision =
                 new Decision(
                         verdict,
                         verdict == Verdict.SUCCEEDED ? List.of(Basic.FOR) : List.of(),
@@ -52,7 +54,9 @@ public final class SealedDecision {
                         Collections.nCopies(options, Rational.ZERO),
                         cast,
                         Bars.of(quorum),
-                        isMissed ? Trace.Sealed.QUORUM : Trace.Sealed.FEW_BALLOTS));
+                        Trace.NONE);
+        return Optional.of(
+                new Ruling(decision, isMissed ? Ruling.Sealed.QUORUM : Ruling.Sealed.FEW_BALLOTS));
     }
 
     private static Verdict verdict(Rules rules, Arithmetic quorum) {

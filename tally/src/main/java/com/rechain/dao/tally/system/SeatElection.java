@@ -2,10 +2,9 @@ package com.rechain.dao.tally.system;
 
 import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.exact.Rational;
-import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Bars;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.DefaultOption;
@@ -20,7 +19,7 @@ import java.util.List;
  * the rules. Blank ballots abstain: they count for the quorum, but not in the base FOR_AGAINST. A
  * ballot for the default option, or for a candidate who has withdrawn, is not blank.
  */
-record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligible eligible) {
+record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligibility eligible) {
 
     Decision decide() {
         List<Integer> candidates =
@@ -39,37 +38,7 @@ record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligible eli
                 sums.cast(),
                 rules,
                 eligible,
-                new Trace.Election(
-                        method.seats(),
-                        sums.blank(),
-                        tooFew,
-                        hasSecondRound()
-                                ? bestOf(tooFew, method.seats() - ranked.size())
-                                : List.of()));
-    }
-
-    private boolean hasSecondRound() {
-        Measures turnout = Measures.ofLeader(sums.cast(), Rational.ZERO, eligible);
-        return method.secondRound()
-                && !rules.provisions().survey()
-                && Arithmetic.quorum(rules.quorum(), turnout).holds();
-    }
-
-    /**
-     * Two candidates for each open seat, and those who are level with them. None if they would not
-     * compete: a second round needs no majority, so it would elect those who were just refused.
-     */
-    private List<Integer> bestOf(List<Integer> tooFew, int open) {
-        List<BigInteger> best =
-                tooFew.stream()
-                        .filter(this::hasSupport)
-                        .map(this::votes)
-                        .sorted(Comparator.reverseOrder())
-                        .limit(2L * Math.max(0, open))
-                        .toList();
-        return best.size() > open
-                ? tooFew.stream().filter(one -> best.contains(votes(one))).toList()
-                : List.of();
+                new Trace.Election(method.seats(), sums.blank(), tooFew));
     }
 
     private MultiWinnerDecision.Chosen chosen(List<Integer> ranked) {

@@ -7,7 +7,7 @@ import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * wins. Invalid ballots are refused, unlike at Snapshot, so the scores always add up to the weight
  * cast.
  */
-public record SingleChoice() implements VotingSystem, SummedSystem {
+public record SingleChoice() implements VotingSystem, SecretSystem {
 
     @Override
     public SystemName name() {
@@ -38,7 +38,8 @@ public record SingleChoice() implements VotingSystem, SummedSystem {
     }
 
     @Override
-    public Optional<EarlyEnd> endsEarly(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Optional<EarlyEnd> endsEarly(
+            Tally tally, int options, Rules rules, Eligibility eligible) {
         OptionTally counted = (OptionTally) tally;
         List<Rational> best =
                 counted.scores().stream()
@@ -49,12 +50,12 @@ public record SingleChoice() implements VotingSystem, SummedSystem {
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligible eligible) {
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
         return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         OptionTally counted = (OptionTally) tally;
         List<Rational> scores = counted.scores().stream().map(Rational::of).toList();
         return SingleWinnerDecision.decide(scores, counted.total(), rules, eligible, Trace.NONE);

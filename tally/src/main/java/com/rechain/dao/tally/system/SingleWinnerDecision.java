@@ -10,7 +10,7 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Bars;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.outcome.Verdict;
@@ -41,7 +41,7 @@ final class SingleWinnerDecision {
 
     /** Decides by the highest score. */
     static Decision decide(
-            List<Rational> scores, Count cast, Rules rules, Eligible eligible, Trace trace) {
+            List<Rational> scores, Count cast, Rules rules, Eligibility eligible, Trace trace) {
         return decide(scores, of(scores), cast, rules, eligible, trace);
     }
 
@@ -54,7 +54,7 @@ final class SingleWinnerDecision {
             List<Integer> leaders,
             Count cast,
             Rules rules,
-            Eligible eligible,
+            Eligibility eligible,
             Trace trace) {
         Rational best = leaders.isEmpty() ? Rational.ZERO : scores.get(leaders.getFirst() - 1);
         Bars bars = Bars.of(rules, Measures.ofLeader(cast, best, eligible));

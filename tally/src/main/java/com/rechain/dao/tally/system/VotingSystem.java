@@ -8,6 +8,7 @@ import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.rules.DefaultOption;
@@ -119,17 +120,30 @@ public sealed interface VotingSystem
     }
 
     /** Decides a finished tally of this system. */
-    Decision decide(Tally tally, int options, Rules rules, Eligible eligible);
+    Decision decide(Tally tally, int options, Rules rules, Eligibility eligible);
+
+    default Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+        return decide(tally, options, rules, (Eligibility) eligible);
+    }
 
     /** Compares the participation with the quorum, and shows all numbers. */
-    default Arithmetic quorum(Tally tally, Rules rules, Eligible eligible) {
+    default Arithmetic quorum(Tally tally, Rules rules, Eligibility eligible) {
         return Arithmetic.quorum(
                 rules.quorum(), Measures.ofLeader(tally.total(), Rational.ZERO, eligible));
     }
 
+    default Arithmetic quorum(Tally tally, Rules rules, Eligible eligible) {
+        return quorum(tally, rules, (Eligibility) eligible);
+    }
+
     /** Why the vote can end now; empty if it cannot. */
-    default Optional<EarlyEnd> endsEarly(Tally tally, int options, Rules rules, Eligible eligible) {
+    default Optional<EarlyEnd> endsEarly(
+            Tally tally, int options, Rules rules, Eligibility eligible) {
         return Optional.empty();
+    }
+
+    default Optional<EarlyEnd> endsEarly(Tally tally, int options, Rules rules, Eligible eligible) {
+        return endsEarly(tally, options, rules, (Eligibility) eligible);
     }
 
     /** The settings in {@code rules}, for a system that has some. */

@@ -7,7 +7,7 @@ import com.rechain.dao.tally.ballot.PatternTally;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Trace;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -41,7 +41,7 @@ public record Weighted() implements VotingSystem {
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligible eligible) {
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
         return SingleWinnerDecision.decide(
                 scores((PatternTally) tally, options), tally.total(), rules, eligible, Trace.NONE);
     }

@@ -5,7 +5,7 @@ import com.rechain.dao.tally.secret.archive.PublicData;
 import com.rechain.dao.tally.secret.group.Messages;
 import com.rechain.dao.tally.secret.group.Point;
 import com.rechain.dao.tally.secret.trustee.PartialDecryption;
-import com.rechain.dao.tally.secret.trustee.Trustees;
+import com.rechain.dao.tally.secret.trustee.SpaceTrustees;
 import com.rechain.dao.tally.verify.check.Findings;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -56,9 +56,8 @@ final class OpenCommand {
                         .filter(_ -> findings.discrepancies() == 0)
                         .orElseThrow(() -> refusal("the checks have failed"));
         PublicData data = sealed.data();
-        Trustees.Group group =
-                data.trustees()
-                        .ofSpace()
+        SpaceTrustees group =
+                sealed.group()
                         .filter(found ->
                                 sheet.seed().isIn(found) && found.keys().contains(Point.of(share)))
                         .orElseThrow(() -> refusal("this code is of no trustee of this vote"));

@@ -3,6 +3,7 @@ package com.rechain.dao.tally.verify;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.secret.archive.PublicData;
+import com.rechain.dao.tally.secret.trustee.SpaceTrustees;
 import com.rechain.dao.tally.verify.check.Archive;
 import com.rechain.dao.tally.verify.check.BallotsCheck;
 import com.rechain.dao.tally.verify.check.CheckpointCheck;
@@ -51,6 +52,7 @@ final class Verification {
     record Sealed(
             ShownVote vote,
             PublicData data,
+            Optional<SpaceTrustees> group,
             boolean mayBeOpened,
             Fingerprint logKey,
             boolean reliesOnFormat1) {}
@@ -93,6 +95,7 @@ final class Verification {
             new LogSearch(platform, findings)
                     .run(vote.id(), head, own, entries, records.reliesOnFormat1());
         }
+        Optional<SpaceTrustees> group = Optional.ofNullable(secret).flatMap(SecretCheck::group);
         return new Checked(
                 records.isLogged(),
                 vote.hasResult(),
@@ -107,6 +110,7 @@ final class Verification {
                                                 new Sealed(
                                                         vote,
                                                         data,
+                                                        group,
                                                         !ballots.staysSealed(),
                                                         key,
                                                         records.reliesOnFormat1()))));

@@ -22,6 +22,7 @@ import com.rechain.dao.tally.secret.EncryptedBallot;
 import com.rechain.dao.tally.secret.SecretVote;
 import com.rechain.dao.tally.secret.group.BrokenException;
 import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.secret.trustee.SpaceTrustees;
 import com.rechain.dao.tally.secret.trustee.Trustees;
 import com.rechain.dao.tally.system.VotingSystem;
 import com.rechain.dao.tally.verify.check.CheckpointCheck;
@@ -109,20 +110,17 @@ final class VoteCommand {
         BrokenException.unless(
                 trustees.key().equals(election.key()),
                 "Nothing was sent: the key is not that of the trustees.");
+        Optional<SpaceTrustees> holders = SpaceTrustees.among(trustees, trusteesText);
         BrokenException.unless(
                 expectedGroup.isEmpty()
-                        || expectedGroup.equals(
-                                trustees.ofSpace().map(Trustees.Group::fingerprint)),
+                        || expectedGroup.equals(holders.map(SpaceTrustees::fingerprint)),
                 "Nothing was sent: the key is not held by the group that you named.");
-        trustees.ofSpace()
-                .ifPresentOrElse(
-                        group ->
-                                findings.progress(
-                                        "The key needs the server and %d of %d trustees, whose group is %s.",
-                                        group.threshold(),
-                                        group.keys().size(),
-                                        group.fingerprint()),
-                        () -> findings.progress("The server alone holds the key."));
+        holders.ifPresentOrElse(
+                group ->
+                        findings.progress(
+                                "The key needs the server and %d of %d trustees, whose group is %s.",
+                                group.threshold(), group.keys().size(), group.fingerprint()),
+                () -> findings.progress("The server alone holds the key."));
     }
 
     /** An election has only the numbers of the options. */

@@ -118,12 +118,7 @@ class EverySystemPropertyTest {
                     rounds.stream().anyMatch(round -> round.tieBreak().equals(listed));
             case Trace.Spending(var offers) ->
                     offers.stream().anyMatch(offer -> offer.tieBreak().equals(listed));
-            case Trace.Summed(),
-                    Trace.Sealed _,
-                    Trace.Pairs(_),
-                    Trace.Paths(_, _, _),
-                    Trace.Election _ ->
-                    false;
+            case Trace.Summed(), Trace.Pairs(_), Trace.Paths(_, _, _), Trace.Election _ -> false;
         };
     }
 

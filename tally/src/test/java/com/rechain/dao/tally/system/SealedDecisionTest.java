@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.ballot.Count;
-import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.secret.group.Messages;
@@ -29,7 +29,7 @@ class SealedDecisionTest {
                     APPROVAL   | TURNOUT | 4  | {}                   | 3 | 90 | NO_QUORUM QUORUM
                     APPROVAL   | CAST    | 0  | {"leastBallots":"3"} | 2 | 90 | NO_QUORUM FEW_BALLOTS
                     APPROVAL   | CAST    | 0  | {"leastBallots":"3"} | 3 | 3  | decrypted
-                    BASIC      | CAST    | 0  | {}                   | 0 | 0  | DEFEATED Summed[]
+                    BASIC      | CAST    | 0  | {}                   | 0 | 0  | DEFEATED null
                     BASIC      | CAST    | 50 | {"survey":true}      | 2 | 2  | decrypted
                     BASIC      | CAST    | 0  | {"survey":true,"leastBallots":"3"} | 2 | 2 | SURVEY_DONE FEW_BALLOTS
                     OPTIMISTIC | AGAINST | 20 | {}                   | 2 | 19 | decrypted
@@ -48,16 +48,14 @@ class SealedDecisionTest {
         json.putObject("quorum").put("base", base).put("comparison", "GE").put("amount", amount);
         Rules rules = Rules.parseWithDefaults(system, json).orElseThrow();
 
-        Optional<Decision> decision =
+        Optional<Ruling> ruling =
                 SealedDecision.of(
                         rules,
                         3,
                         new Count(BigInteger.valueOf(weight), ballots),
                         new Eligible(BigInteger.valueOf(100), 10));
 
-        assertThat(
-                        decision.map(sealed -> sealed.verdict() + " " + sealed.trace())
-                                .orElse("decrypted"))
+        assertThat(ruling.map(found -> found.verdict() + " " + found.sealed()).orElse("decrypted"))
                 .isEqualTo(expected);
     }
 

@@ -13,12 +13,12 @@ import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Measures;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.Visibility;
 import com.rechain.dao.tally.secret.SecretVote;
-import com.rechain.dao.tally.system.SummedSystem;
+import com.rechain.dao.tally.system.SecretSystem;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -102,7 +102,7 @@ public record Box(
     }
 
     /** A secret vote can be asked only for a quorum that counts the turnout. */
-    public boolean hasQuorum(Tally tally, Eligible eligible) {
+    public boolean hasQuorum(Tally tally, Eligibility eligible) {
         return (rules.isSecret()
                         ? Arithmetic.quorum(
                                 rules.quorum(),
@@ -142,15 +142,15 @@ public record Box(
         };
     }
 
-    public Decision decide(Tally tally, Eligible eligible) {
+    public Decision decide(Tally tally, Eligibility eligible) {
         return system().decide(tally, choices.size(), rules, eligible);
     }
 
     /**
      * @param totals as they were decrypted
      */
-    public Decision decideSecret(List<BigInteger> totals, Count cast, Eligible eligible) {
-        return SummedSystem.of(rules).decide(secretVote().sums(totals, cast), rules, eligible);
+    public Decision decideSecret(List<BigInteger> totals, Count cast, Eligibility eligible) {
+        return SecretSystem.of(rules).decide(secretVote().sums(totals, cast), rules, eligible);
     }
 
     /** The scale of its scores. Numbers of victories have none, and points have no unit. */

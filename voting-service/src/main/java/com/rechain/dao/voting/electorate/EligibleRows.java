@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.electorate;
 
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.WithdrawalRows;
@@ -13,7 +14,7 @@ public final class EligibleRows {
 
     private EligibleRows() {}
 
-    public static Eligible find(Connection connection, Box box) throws SQLException {
+    public static Eligibility find(Connection connection, Box box) throws SQLException {
         Optional<Electorate> frozen = ElectorateRows.find(connection, box.proposalId());
         return frozen.isEmpty()
                 ? new Eligible(BigInteger.ZERO, 0)
@@ -21,7 +22,7 @@ public final class EligibleRows {
     }
 
     /** The same for an electorate that the caller has read already. */
-    public static Eligible find(Connection connection, Box box, Electorate frozen)
+    public static Eligibility find(Connection connection, Box box, Electorate frozen)
             throws SQLException {
         return RepresentedRows.added(connection, box, frozen)
                 .withWithdrawn(WithdrawalRows.find(connection, box));

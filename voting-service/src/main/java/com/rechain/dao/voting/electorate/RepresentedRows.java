@@ -2,7 +2,7 @@ package com.rechain.dao.voting.electorate;
 
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.voting.box.Box;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,16 +45,16 @@ public final class RepresentedRows {
     private RepresentedRows() {}
 
     /** The electorate with what delegates have cast. Reads only the numbers that this vote has. */
-    public static Eligible added(Connection connection, Box box, Electorate frozen)
+    public static Eligibility added(Connection connection, Box box, Electorate frozen)
             throws SQLException {
         return addedAfter(connection, box, frozen, List.of());
     }
 
     /** The same as it will be once the ballots of {@code voters} are written. */
-    public static Eligible addedAfter(
+    public static Eligibility addedAfter(
             Connection connection, Box box, Electorate frozen, List<UUID> voters)
             throws SQLException {
-        Eligible eligible = frozen.eligible();
+        Eligibility eligible = frozen.eligible();
         if (box.rules().countsRepresented()) {
             eligible =
                     eligible.withRepresented(count(connection, overCastFlows(OWNERS, box, voters)));

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.result;
 
-import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.record.CertifiedResult;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
@@ -17,10 +17,10 @@ final class ResultDocument {
     static String of(
             Box box,
             BoxStatus row,
-            Eligible eligible,
+            Eligibility eligible,
             @Nullable String electorateRoot,
-            Decision decision) {
-        return frame(box, row).document(eligible, electorateRoot, decision);
+            Ruling ruling) {
+        return frame(box, row).document(eligible, electorateRoot, ruling);
     }
 
     static CertifiedResult frame(Box box, BoxStatus row) {

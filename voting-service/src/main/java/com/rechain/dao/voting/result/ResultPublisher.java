@@ -3,8 +3,8 @@ package com.rechain.dao.voting.result;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.tally.json.Sha256;
-import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
@@ -44,17 +44,17 @@ public class ResultPublisher {
      * read.
      */
     public boolean publish(
-            Connection connection, Box box, BoxStatus row, Function<Eligible, Decision> decide)
+            Connection connection, Box box, BoxStatus row, Function<Eligibility, Ruling> decide)
             throws SQLException {
         UUID proposalId = box.proposalId();
         Electorate electorate = ElectorateRows.find(connection, proposalId).orElseThrow();
-        Eligible eligible = EligibleRows.find(connection, box, electorate);
-        Decision decision = decide.apply(eligible);
-        String outcome = decision.verdict().name();
+        Eligibility eligible = EligibleRows.find(connection, box, electorate);
+        Ruling ruling = decide.apply(eligible);
+        String outcome = ruling.verdict().name();
         if (!BoxRows.close(connection, proposalId, outcome)) {
             return false;
         }
-        String document = ResultDocument.of(box, row, eligible, electorate.merkleRoot(), decision);
+        String document = ResultDocument.of(box, row, eligible, electorate.merkleRoot(), ruling);
         StoredResult result =
                 new StoredResult(
                         proposalId, outcome, document, Sha256.hex(document), clock.instant());

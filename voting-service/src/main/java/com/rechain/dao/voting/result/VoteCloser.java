@@ -2,6 +2,7 @@ package com.rechain.dao.voting.result;
 
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
@@ -112,7 +113,11 @@ public class VoteCloser {
         }
         return box.rules().isSecret()
                 ? BoxRows.move(connection, proposalId, BoxState.TALLYING, BoxState.DECRYPTING)
-                : results.publish(connection, box, row, eligible -> box.decide(recount, eligible));
+                : results.publish(
+                        connection,
+                        box,
+                        row,
+                        eligible -> Ruling.counted(box.decide(recount, eligible)));
     }
 
     private boolean hold(Connection connection, UUID proposalId) throws SQLException {

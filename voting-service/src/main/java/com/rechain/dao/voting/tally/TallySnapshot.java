@@ -2,7 +2,7 @@ package com.rechain.dao.voting.tally;
 
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param totals those of a secret vote, once they are decrypted
  */
 record TallySnapshot(
-        BoxStatus row, Tally tally, Eligible eligible, @Nullable List<BigInteger> totals) {
+        BoxStatus row, Tally tally, Eligibility eligible, @Nullable List<BigInteger> totals) {
 
     Decision decide(Box box) {
         if (!box.rules().isSecret()) {

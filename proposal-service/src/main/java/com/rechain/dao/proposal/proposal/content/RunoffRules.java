@@ -1,6 +1,5 @@
 package com.rechain.dao.proposal.proposal.content;
 
-import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.rules.TieRule;
@@ -17,8 +16,7 @@ public final class RunoffRules {
 
     /** Whether a runoff can follow: after a tie, or for want of a majority. */
     public static boolean mayFollow(Rules rules) {
-        return isRequiredBy(rules)
-                || (rules.method() instanceof Method.Electing election && election.secondRound());
+        return isRequiredBy(rules) || rules.hasSecondRound();
     }
 
     /**

@@ -9,6 +9,7 @@ import com.rechain.dao.tally.secret.group.Messages;
 import com.rechain.dao.tally.secret.group.Point;
 import com.rechain.dao.tally.secret.group.Scalars;
 import com.rechain.dao.tally.secret.trustee.PartialDecryption;
+import com.rechain.dao.tally.secret.trustee.SpaceTrustees;
 import com.rechain.dao.tally.secret.trustee.Trustees;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,22 @@ public record PublicData(
                     box.tally(),
                     tallyHash,
                     checkResult(events, election, trustees, box.tally()));
+        }
+    }
+
+    /**
+     * The trustees of the space; empty if the server alone holds the key.
+     *
+     * @param source the file that this was read from
+     * @throws BrokenException unless the trustees are the server and at most one group
+     */
+    public Optional<SpaceTrustees> spaceTrustees(Source source) throws IOException {
+        try (InputStream file = source.open()) {
+            String text = new EventReader(file).take("Setup").named("trustees");
+            BrokenException.unless(
+                    Sha256.hex(text).equals(trusteesHash),
+                    "the file has changed while it was read");
+            return SpaceTrustees.among(trustees, text);
         }
     }
 

@@ -122,7 +122,7 @@ public record TrusteeSeed(String text) {
     }
 
     /** Whether one of the certificates of a group is that of this seed. */
-    public boolean isIn(Trustees.Group group) {
+    public boolean isIn(SpaceTrustees group) {
         return group.certificates().stream()
                 .map(Certificate::verification)
                 .anyMatch(Point.of(signing())::equals);

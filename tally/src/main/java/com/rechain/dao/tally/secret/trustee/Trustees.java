@@ -1,7 +1,6 @@
 package com.rechain.dao.tally.secret.trustee;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.secret.EncryptedTally;
 import com.rechain.dao.tally.secret.group.BrokenException;
 import com.rechain.dao.tally.secret.group.Ciphertext;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,19 +26,8 @@ public record Trustees(List<Group> groups) {
      * @param first the number of its first trustee
      * @param keys the public keys of the shares
      * @param key its part of the election's key
-     * @param certificates none for a group of one
      */
-    public record Group(
-            int first, int threshold, List<Point> keys, Point key, List<Certificate> certificates) {
-        public Group(int first, int threshold, List<Point> keys, Point key) {
-            this(first, threshold, keys, key, List.of());
-        }
-
-        /** The characters that its trustees read to each other. */
-        public Fingerprint fingerprint() {
-            return Certificate.fingerprint(certificates);
-        }
-
+    public record Group(int first, int threshold, List<Point> keys, Point key) {
         /** Those of its trustees whose parts are used; too few if the group has not decrypted. */
         List<Integer> among(Set<Integer> present) {
             return IntStream.range(first, first + keys.size())
@@ -90,22 +77,6 @@ public record Trustees(List<Group> groups) {
         return new Trustees(List.copyOf(groups));
     }
 
-    /**
-     * The trustees of the space; empty if the server alone holds the key. Belenios allows any list,
-     * but further groups, or a key that is listed twice, could cancel the key of the true trustees.
-     *
-     * @throws BrokenException unless the list is the server and at most one group
-     */
-    public Optional<Group> ofSpace() {
-        boolean hasGroup = groups.size() == 2 && !groups.getLast().certificates().isEmpty();
-        BrokenException.unless(
-                (groups.size() == 1 || hasGroup)
-                        && groups.getFirst().certificates().isEmpty()
-                        && keys().stream().map(Point::toString).distinct().count() == keys().size(),
-                "the key is not held by the server and one group of trustees");
-        return hasGroup ? Optional.of(groups.getLast()) : Optional.empty();
-    }
-
     /** The key of the election. */
     public Point key() {
         return Point.sum(groups.stream().map(Group::key).toList());
@@ -151,11 +122,14 @@ public record Trustees(List<Group> groups) {
         return new Group(number, 1, List.of(key), key);
     }
 
+    static Ceremony ceremony(JsonNode json) {
+        return Ceremony.of(
+                Messages.number(json.path("threshold")),
+                Messages.list(json.path("certs"), one -> one));
+    }
+
     private static Group pedersen(int first, JsonNode json) {
-        Ceremony ceremony =
-                Ceremony.of(
-                        Messages.number(json.path("threshold")),
-                        Messages.list(json.path("certs"), one -> one));
+        Ceremony ceremony = ceremony(json);
         int size = ceremony.certificates().size();
         List<List<Point>> polynomials =
                 IntStream.range(0, size)
@@ -175,7 +149,6 @@ public record Trustees(List<Group> groups) {
                 first,
                 ceremony.threshold(),
                 keys,
-                Point.sum(polynomials.stream().map(List::getFirst).toList()),
-                ceremony.certificates());
+                Point.sum(polynomials.stream().map(List::getFirst).toList()));
     }
 }

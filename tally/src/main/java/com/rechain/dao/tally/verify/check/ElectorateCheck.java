@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.log.MerkleTree;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.VoteRecord;
@@ -93,7 +94,7 @@ public final class ElectorateCheck {
                                 DelegatedWeight::target, DelegatedWeight::amount, BigInteger::add));
     }
 
-    Eligible eligible(Set<UUID> voters, boolean countsRepresented) {
+    Eligibility eligible(Set<UUID> voters, boolean countsRepresented) {
         List<DelegatedWeight> cast =
                 flows.stream()
                         .filter(flow ->
@@ -235,6 +236,13 @@ public final class ElectorateCheck {
             findings.note(
                     "%,d invited people were admitted after the start, with the weight %s of %s.",
                     admissions.size(), admitted, total);
+        }
+        long readdressed =
+                admissions.stream().filter(one -> one.fields().has("readdressed")).count();
+        if (readdressed > 0) {
+            findings.note(
+                    "For %,d of them, an admin changed the invited address after the start.",
+                    readdressed);
         }
         if (!admissions.isEmpty() && !areMarked) {
             records.cannotProve(

@@ -7,11 +7,11 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Fault;
-import com.rechain.dao.tally.outcome.Decision;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.SealedDecision;
-import com.rechain.dao.tally.system.SummedSystem;
+import com.rechain.dao.tally.system.SecretSystem;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -64,34 +64,34 @@ final class Recount {
         return staysSealed;
     }
 
-    void finish(Eligible eligible, String electorateRoot, int ballots, RecordCheck records) {
+    void finish(Eligibility eligible, String electorateRoot, int ballots, RecordCheck records) {
         if (findings.require(
                 cast.weight().compareTo(eligible.weight()) <= 0,
                 "The result does not follow from the ballots: they have more weight than the electorate.")) {
             decide(eligible, records)
-                    .ifPresent(decision -> {
+                    .ifPresent(ruling -> {
                         compare(
                                 Fields.json(vote.document()),
                                 Fields.json(
-                                        vote.frame().document(eligible, electorateRoot, decision)));
+                                        vote.frame().document(eligible, electorateRoot, ruling)));
                         findings.require(
-                                decision.verdict().name().equals(vote.outcome()),
+                                ruling.verdict().name().equals(vote.outcome()),
                                 "The platform shows %s, and the recount gives %s.",
                                 vote.outcome(),
-                                decision.verdict());
+                                ruling.verdict());
                         findings.note(
                                 "%,d ballots of %,d voters, counted again: %s",
-                                ballots, eligible.voters(), decision.verdict());
+                                ballots, eligible.voters(), ruling.verdict());
                     });
         }
     }
 
-    private Optional<Decision> decide(Eligible eligible, RecordCheck records) {
+    private Optional<Ruling> decide(Eligibility eligible, RecordCheck records) {
         Rules rules = vote.rules();
         if (secret == null) {
-            return Optional.of(system.decide(tally, options, rules, eligible));
+            return Optional.of(Ruling.counted(system.decide(tally, options, rules, eligible)));
         }
-        Optional<Decision> sealed = SealedDecision.of(rules, options, cast, eligible);
+        Optional<Ruling> sealed = SealedDecision.of(rules, options, cast, eligible);
         Optional<Sums> sums = secret.finish();
         staysSealed = sealed.isPresent();
         if (!vote.hasResult() || secret.data().isEmpty()) {
@@ -110,7 +110,8 @@ final class Recount {
         // Sums of other ballots are a discrepancy already, and may have more weight than any
         // decision allows.
         return sums.filter(found -> found.cast().equals(cast))
-                .map(found -> SummedSystem.of(rules).decide(found, rules, eligible));
+                .map(found -> SecretSystem.of(rules).decide(found, rules, eligible))
+                .map(Ruling::counted);
     }
 
     private void compare(JsonNode certified, JsonNode counted) {

@@ -10,7 +10,7 @@ import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.SecretVote;
 import com.rechain.dao.tally.secret.archive.PublicData;
 import com.rechain.dao.tally.secret.group.BrokenException;
-import com.rechain.dao.tally.secret.trustee.Trustees;
+import com.rechain.dao.tally.secret.trustee.SpaceTrustees;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -29,6 +29,7 @@ public final class SecretCheck {
     private final Map<UUID, String> credentials = new HashMap<>();
     private final Map<String, PublicData.Counted> unclaimed = new HashMap<>();
     private @Nullable PublicData data;
+    private Optional<SpaceTrustees> group = Optional.empty();
 
     private SecretCheck(ShownVote vote, Findings findings) {
         this.vote = vote;
@@ -61,6 +62,11 @@ public final class SecretCheck {
 
     public Optional<PublicData> data() {
         return Optional.ofNullable(data);
+    }
+
+    /** Empty if the server alone holds the key, or the list of trustees is not valid. */
+    public Optional<SpaceTrustees> group() {
+        return group;
     }
 
     /** Checks a ballot that counts with this weight. */
@@ -143,12 +149,12 @@ public final class SecretCheck {
                 .ifPresent(tally ->
                         records.compare(
                                 tally, "tallyHash", read.tallyHash(), "set of encrypted ballots"));
-        keyHolders(read.trustees(), records);
+        keyHolders(read, archive, records);
     }
 
-    private void keyHolders(Trustees trustees, RecordCheck records) {
+    private void keyHolders(PublicData read, Archive archive, RecordCheck records) {
         try {
-            Optional<Trustees.Group> group = trustees.ofSpace();
+            group = read.spaceTrustees(() -> archive.open(ArchiveFile.PUBLIC_DATA));
             JsonNode ids = records.field(VoteRecord.Kind.SECRET_SETUP, "trusteeIds");
             findings.require(
                     ids.size() == group.map(found -> found.keys().size()).orElse(0),
@@ -162,6 +168,8 @@ public final class SecretCheck {
         } catch (BrokenException e) {
             findings.add(
                     "The encrypted election is not valid: %s.", String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new Archive.UnreadableException(ArchiveFile.PUBLIC_DATA.path(), e);
         }
     }
 

@@ -22,7 +22,7 @@ import com.rechain.dao.tally.secret.trustee.PartialDecryption;
 import com.rechain.dao.tally.secret.trustee.ProvenKey;
 import com.rechain.dao.tally.secret.trustee.Trustees;
 import com.rechain.dao.tally.system.SealedDecision;
-import com.rechain.dao.tally.system.SummedSystem;
+import com.rechain.dao.tally.system.SecretSystem;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -148,7 +148,7 @@ final class OperatedElection {
                         .toList();
         writer.result(election, totals);
         vote.certify(
-                SummedSystem.of(vote.rules)
+                SecretSystem.of(vote.rules)
                         .decide(
                                 secretVote.sums(totals, tally.cast()),
                                 vote.rules,

@@ -11,7 +11,9 @@ import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.CertifiedResult;
@@ -75,6 +77,8 @@ final class OperatedVote {
 
     /** The number of proxies without a vote that the log names, if it names one. */
     private Integer proxies;
+
+    boolean isReaddressed;
 
     Instant end = END;
     Instant firstCast = START;
@@ -156,10 +160,11 @@ final class OperatedVote {
 
     OperatedVote admit(UUID inviteeId, UUID voterId) {
         weights.put(voterId, weights.get(inviteeId));
-        append(
+        VoteRecord admitted =
                 record(VoteRecord.Kind.INVITEE_ADMITTED)
                         .with("inviteeId", inviteeId)
-                        .with("voterId", voterId));
+                        .with("voterId", voterId);
+        append(isReaddressed ? admitted.with("readdressed", true) : admitted);
         return this;
     }
 
@@ -217,22 +222,26 @@ final class OperatedVote {
     }
 
     OperatedVote certify(Decision decision) {
-        result = frame().document(eligible(), electorateRoot(), decision);
+        return certify(Ruling.counted(decision));
+    }
+
+    OperatedVote certify(Ruling ruling) {
+        result = frame().document(eligible(), electorateRoot(), ruling);
         append(record(VoteRecord.Kind.RESULT).with("resultHash", Sha256.hex(result)));
         return this;
     }
 
-    Eligible eligible() {
+    Eligibility eligible() {
         int without = proxies == null ? 0 : proxies;
         int byBob = ballots.containsKey(BOB) ? 1 : 0;
         return new Eligible(
-                electorate.stream()
-                        .map(EligibleVoter::ownWeight)
-                        .reduce(BigInteger.ZERO, BigInteger::add),
-                electorate.size() - without,
-                byBob,
-                Math.min(byBob, without),
-                withdrawn);
+                        electorate.stream()
+                                .map(EligibleVoter::ownWeight)
+                                .reduce(BigInteger.ZERO, BigInteger::add),
+                        electorate.size() - without,
+                        byBob)
+                .withProxyBallots(Math.min(byBob, without))
+                .withWithdrawn(withdrawn);
     }
 
     String electorateRoot() {

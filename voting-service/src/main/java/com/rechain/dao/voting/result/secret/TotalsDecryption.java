@@ -2,7 +2,7 @@ package com.rechain.dao.voting.result.secret;
 
 import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.EncryptedTally;
@@ -56,7 +56,7 @@ class TotalsDecryption {
     /** Returns false while trustees are missing. */
     boolean decrypt(Box box, BoxStatus status, SecretElection stored) {
         UUID proposalId = box.proposalId();
-        Optional<Decision> undecrypted = primary.call(connection -> sealed(connection, box));
+        Optional<Ruling> undecrypted = primary.call(connection -> sealed(connection, box));
         String added =
                 stored.tally() == null ? addUp(box, stored, undecrypted.isEmpty()) : stored.tally();
         if (undecrypted.isPresent()) {
@@ -92,7 +92,7 @@ class TotalsDecryption {
         return true;
     }
 
-    private static Optional<Decision> sealed(Connection connection, Box box) throws SQLException {
+    private static Optional<Ruling> sealed(Connection connection, Box box) throws SQLException {
         return SealedDecision.of(
                 box.rules(),
                 box.choices().size(),
@@ -151,7 +151,9 @@ class TotalsDecryption {
                             connection,
                             box,
                             status,
-                            eligible -> box.decideSecret(totals, tally.cast(), eligible));
+                            eligible ->
+                                    Ruling.counted(
+                                            box.decideSecret(totals, tally.cast(), eligible)));
             if (published) {
                 SecretElectionRows.addDecryption(
                         connection, box.proposalId(), SecretElection.SERVER, own);

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.writer.decision;
 
 import com.rechain.dao.tally.ballot.Tally;
-import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.system.EarlyEnd;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.WindowMoved;
@@ -13,14 +13,14 @@ import java.util.Optional;
  *
  * @param counted the tally without the new ballots; it is not changed
  */
-public record VoteEndRules(Box box, Eligible eligible, Tally counted) {
+public record VoteEndRules(Box box, Eligibility eligible, Tally counted) {
 
     /**
      * Why the end moves, or empty if it does not. An early end wins over an extension.
      *
      * @param then the electorate with the voters who are represented after the new ballots
      */
-    public Optional<WindowMoved.Reason> after(BatchPlan plan, Eligible then) {
+    public Optional<WindowMoved.Reason> after(BatchPlan plan, Eligibility then) {
         Tally tally = box.emptyTally();
         tally.merge(counted);
         plan.counters()
@@ -38,7 +38,7 @@ public record VoteEndRules(Box box, Eligible eligible, Tally counted) {
                 .or(() -> extension(tally, then));
     }
 
-    private Optional<WindowMoved.Reason> extension(Tally tally, Eligible then) {
+    private Optional<WindowMoved.Reason> extension(Tally tally, Eligibility then) {
         boolean reached = !box.hasQuorum(counted, eligible) && box.hasQuorum(tally, then);
         return reached && box.rules().ending().extensionSeconds() > 0
                 ? Optional.of(WindowMoved.Reason.EXTENDED)

@@ -1,0 +1,48 @@
+package com.rechain.dao.tally.outcome;
+
+import com.rechain.dao.tally.ballot.Count;
+import java.math.BigInteger;
+import java.util.List;
+
+/** Who can vote and who can be elected. Begin with an {@link Eligible}, and add what applies. */
+public sealed interface Eligibility permits Eligible, AdjustedEligibility {
+    /** The weight of all voters together. */
+    BigInteger weight();
+
+    long voters();
+
+    /** How many of the voters have no ballot, but a delegate who has cast some of their weight. */
+    long represented();
+
+    /**
+     * How many ballots are of proxies without a vote of their own. These are not among the voters,
+     * and no quorum of members counts them.
+     */
+    default long proxyBallots() {
+        return 0;
+    }
+
+    /** The candidates of an election who can no longer be elected, counted from 1. */
+    default List<Integer> withdrawn() {
+        return List.of();
+    }
+
+    default Eligibility withRepresented(long number) {
+        return new AdjustedEligibility(weight(), voters(), number, proxyBallots(), withdrawn());
+    }
+
+    default Eligibility withProxyBallots(long number) {
+        return new AdjustedEligibility(weight(), voters(), represented(), number, withdrawn());
+    }
+
+    default Eligibility withWithdrawn(List<Integer> candidates) {
+        return new AdjustedEligibility(
+                weight(), voters(), represented(), proxyBallots(), candidates);
+    }
+
+    /** How many of the voters have cast one of these ballots. */
+    default long present(Count cast) {
+        // A running tally reads the two numbers one after the other.
+        return Math.max(0, cast.ballots() - proxyBallots());
+    }
+}

@@ -1,0 +1,48 @@
+package com.rechain.dao.tally.outcome;
+
+import com.rechain.dao.tally.exact.Rational;
+import com.rechain.dao.tally.rules.DefaultOption;
+import com.rechain.dao.tally.rules.Rules;
+import java.util.Comparator;
+import java.util.List;
+
+/** Derives from the decision of an election who stands in its second round. */
+public final class SecondRound {
+    private SecondRound() {}
+
+    /** Empty if no second round follows. */
+    public static List<Integer> candidates(Rules rules, Eligibility eligible, Decision decision) {
+        if (!(decision.trace() instanceof Trace.Election(int seats, _, var tooFew))
+                || !rules.hasSecondRound()
+                || rules.provisions().survey()
+                || !decision.quorum().holds()) {
+            return List.of();
+        }
+        long withEnough =
+                rules.candidates(decision.scores().size()).stream()
+                        .filter(one -> !eligible.withdrawn().contains(one) && !tooFew.contains(one))
+                        .count();
+        return bestOf(tooFew, Math.max(0, seats - withEnough), rules, decision.scores());
+    }
+
+    /**
+     * Two candidates for each open seat, and those who are level with them. None if they would not
+     * compete: a second round needs no majority, so it would elect those who were just refused.
+     */
+    private static List<Integer> bestOf(
+            List<Integer> tooFew, long open, Rules rules, List<Rational> scores) {
+        DefaultOption none = rules.provisions().defaultOption();
+        Rational refusing =
+                none == null ? Rational.ZERO : scores.get(none.among(scores.size()) - 1);
+        List<Rational> best =
+                tooFew.stream()
+                        .map(one -> scores.get(one - 1))
+                        .filter(votes -> votes.compareTo(refusing) > 0)
+                        .sorted(Comparator.reverseOrder())
+                        .limit(2 * open)
+                        .toList();
+        return best.size() > open
+                ? tooFew.stream().filter(one -> best.contains(scores.get(one - 1))).toList()
+                : List.of();
+    }
+}
