@@ -2,6 +2,13 @@
 openapi: 3.1.0
 components:
   schemas:
+    AddressCorrectionRequest:
+      type: object
+      required:
+      - email
+      properties:
+        email:
+          type: string
     Account:
       type: object
       required:
@@ -429,6 +436,7 @@ components:
       - RULES
       - VISIBILITY
       - JOINING
+      - INVITATION
     ChangePasswordRequest:
       type: object
       required:
@@ -3610,6 +3618,7 @@ components:
           type: string
           enum:
           - account-suspended
+          - already-invited
           - already-member
           - bad-gateway
           - delegate-not-a-member
@@ -11307,6 +11316,151 @@ paths:
                     status: 409
                     detail: Explains what is wrong with this request.
                     code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        default:
+          description: Any other error
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/invitations/{invitationId}/correct:
+    post:
+      summary: Correct the address of an invitation
+      operationId: correctInvitation
+      tags:
+      - invitations
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: invitationId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddressCorrectionRequest"
+        required: true
+      responses:
+        "201":
+          description: The new invitation
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+        "400":
+          description: malformed-request
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                malformed-request:
+                  value:
+                    type: urn:rechain-dao:problem:malformed-request
+                    title: The request is not well formed
+                    status: 400
+                    detail: Explains what is wrong with this request.
+                    code: malformed-request
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "401":
+          description: unauthenticated
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                unauthenticated:
+                  value:
+                    type: urn:rechain-dao:problem:unauthenticated
+                    title: A valid access token is needed
+                    status: 401
+                    detail: Explains what is wrong with this request.
+                    code: unauthenticated
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "403":
+          description: "forbidden: my role does not allow this"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  value:
+                    type: urn:rechain-dao:problem:forbidden
+                    title: You are not allowed to do this
+                    status: 403
+                    detail: Explains what is wrong with this request.
+                    code: forbidden
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "404":
+          description: "not-found: no such space that I may see, or no such invitation"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-found:
+                  value:
+                    type: urn:rechain-dao:problem:not-found
+                    title: Not found
+                    status: 404
+                    detail: Explains what is wrong with this request.
+                    code: not-found
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "409":
+          description: "invitation-closed: it was answered or revoked, or has ended;\
+            \ space-closed; space-limit-reached"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invitation-closed:
+                  value:
+                    type: urn:rechain-dao:problem:invitation-closed
+                    title: The invitation cannot be accepted any more
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: invitation-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-closed:
+                  value:
+                    type: urn:rechain-dao:problem:space-closed
+                    title: The space is closed
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-closed
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+                space-limit-reached:
+                  value:
+                    type: urn:rechain-dao:problem:space-limit-reached
+                    title: The space has reached one of its limits
+                    status: 409
+                    detail: Explains what is wrong with this request.
+                    code: space-limit-reached
+                    traceId: 0af7651916cd43dd8448eb211c80319c
+        "429":
+          description: "too-many-requests: it was sent a few minutes ago"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-requests:
+                  value:
+                    type: urn:rechain-dao:problem:too-many-requests
+                    title: Too many requests
+                    status: 429
+                    detail: Explains what is wrong with this request.
+                    code: too-many-requests
                     traceId: 0af7651916cd43dd8448eb211c80319c
         default:
           description: Any other error

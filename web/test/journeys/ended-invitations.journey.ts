@@ -5,6 +5,27 @@ import { expectAccessible, journey } from "./harness";
 const { open, mock } = journey();
 
 describe("an admin", () => {
+  it("replaces an invitation by correcting its address, but not to one that is invited", async () => {
+    const [marta, treasurer] = mock().data.invitations.filter(({ kind }) => kind === "ADDRESS");
+    Object.assign(marta, { state: "PENDING" });
+    Object.assign(treasurer, { state: "PENDING" });
+    const page = await open("/s/harbour/settings/invitations", { as: "ada", viewport: { width: 360, height: 740 } });
+    await page.getByRole("button", { name: `Correct: ${marta.email}` }).click();
+    const dialog = page.getByRole("dialog");
+    const address = dialog.getByRole("textbox");
+    expect(await address.inputValue()).toBe(marta.email);
+
+    await address.fill(treasurer.email);
+    await address.press("Enter");
+    await dialog.getByText("This person has another invitation.").waitFor();
+    await expectAccessible(page);
+    await address.fill("marta@example.org");
+    await address.press("Enter");
+
+    await page.getByRole("button", { name: "Send again to marta@example.org" }).waitFor();
+    expect(mock().data.invitations[0]).toMatchObject({ email: "marta@example.org", role: "AUTHOR", weight: "5" });
+  });
+
   it("reads why invitations have ended, and invites again in place of a former admin", async () => {
     const [marta, treasurer] = mock().data.invitations.filter(({ kind }) => kind === "ADDRESS");
     Object.assign(marta, { state: "REVOKED", endReason: "SENDER_LOST_ROLE" });

@@ -1130,6 +1130,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/spaces/{idOrSlug}/invitations/{invitationId}/correct": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Correct the address of an invitation */
+        post: operations["correctInvitation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/spaces/{idOrSlug}/invitations/{invitationId}/resend": {
         parameters: {
             query?: never;
@@ -1793,6 +1810,9 @@ export interface components {
             /** @example My phone */
             name: string;
         };
+        AddressCorrectionRequest: {
+            email: string;
+        };
         /** @description For the usual role and weight, send {}. */
         AdmitRequest: {
             /**
@@ -1953,7 +1973,7 @@ export interface components {
             nextCursor: string | null;
         };
         /** @enum {string} */
-        ChangeKind: "WEIGHT" | "ROLE" | "RULES" | "VISIBILITY" | "JOINING";
+        ChangeKind: "WEIGHT" | "ROLE" | "RULES" | "VISIBILITY" | "JOINING" | "INVITATION";
         ChangePasswordRequest: {
             /** @example tea with the difference engine */
             currentPassword: string;
@@ -2946,7 +2966,7 @@ export interface components {
              * @description The stable code of the error, for programs
              * @enum {string}
              */
-            code: "account-suspended" | "already-member" | "bad-gateway" | "delegate-not-a-member" | "email-taken" | "execution-reused" | "forbidden" | "full-sign-in-required" | "gateway-timeout" | "handle-taken" | "headers-too-large" | "idempotency-key-reused" | "identity-not-proved" | "identity-taken" | "internal-error" | "invalid-code" | "invalid-credentials" | "invalid-passkey" | "invalid-program-token" | "invalid-refresh-token" | "invalid-second-factor" | "invitation-closed" | "joining-by-invitation" | "joining-by-request" | "last-operator" | "last-owner" | "last-sign-in-method" | "link-closed" | "malformed-request" | "method-not-allowed" | "no-second-factor" | "not-acceptable" | "not-found" | "operator-by-configuration" | "passkey-taken" | "passkeys-unavailable" | "password-exists" | "payload-too-large" | "precondition-failed" | "precondition-required" | "recent-sign-in-required" | "request-timeout" | "second-factor-required" | "settings-by-proposal-only" | "settings-unusable" | "sign-in-closed" | "sign-in-expired" | "slug-taken" | "space-closed" | "space-limit-reached" | "state-conflict" | "too-many-delegations" | "too-many-passkeys" | "too-many-program-tokens" | "too-many-requests" | "unauthenticated" | "unavailable" | "unsupported-media-type" | "uri-too-long" | "user-banned" | "user-is-operator" | "weight-decimals-in-use" | "weights-do-not-fit" | "wrong-password";
+            code: "account-suspended" | "already-invited" | "already-member" | "bad-gateway" | "delegate-not-a-member" | "email-taken" | "execution-reused" | "forbidden" | "full-sign-in-required" | "gateway-timeout" | "handle-taken" | "headers-too-large" | "idempotency-key-reused" | "identity-not-proved" | "identity-taken" | "internal-error" | "invalid-code" | "invalid-credentials" | "invalid-passkey" | "invalid-program-token" | "invalid-refresh-token" | "invalid-second-factor" | "invitation-closed" | "joining-by-invitation" | "joining-by-request" | "last-operator" | "last-owner" | "last-sign-in-method" | "link-closed" | "malformed-request" | "method-not-allowed" | "no-second-factor" | "not-acceptable" | "not-found" | "operator-by-configuration" | "passkey-taken" | "passkeys-unavailable" | "password-exists" | "payload-too-large" | "precondition-failed" | "precondition-required" | "recent-sign-in-required" | "request-timeout" | "second-factor-required" | "settings-by-proposal-only" | "settings-unusable" | "sign-in-closed" | "sign-in-expired" | "slug-taken" | "space-closed" | "space-limit-reached" | "state-conflict" | "too-many-delegations" | "too-many-passkeys" | "too-many-program-tokens" | "too-many-requests" | "unauthenticated" | "unavailable" | "unsupported-media-type" | "uri-too-long" | "user-banned" | "user-is-operator" | "weight-decimals-in-use" | "weights-do-not-fit" | "wrong-password";
             /** @description What is wrong with this request, for people */
             detail: string;
             /** @description The rules that the request breaks */
@@ -5285,6 +5305,33 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+        };
+    };
+    correctInvitation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                idOrSlug: string;
+                invitationId: components["schemas"]["UUID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddressCorrectionRequest"];
+            };
+        };
+        responses: {
+            /** @description The new invitation */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Invitation"];
+                };
             };
         };
     };

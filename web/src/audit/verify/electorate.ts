@@ -21,8 +21,8 @@ export interface Electorate {
   size: number;
   /** The delegates without own weight, if the log says that they are not among the voters. */
   proxies: ReadonlySet<string>;
-  /** The invitees who were given their vote after the start. */
-  admitted: { count: number; weight: bigint };
+  /** The invitees who were given their vote after the start, and how many of them by a corrected address. */
+  admitted: { count: number; weight: bigint; readdressed: number };
 }
 
 export async function checkElectorate(
@@ -101,7 +101,7 @@ function admit(
   const open = new Set([...weights.keys()].slice(areMarked ? Math.max(0, weights.size - inviteesOf(records)) : 0));
   // The ballot of the admitted account would not take a delegated weight back.
   const inFlows = new Set(flows.flatMap(({ via, target }) => [...via, target]));
-  const admitted = { count: 0, weight: 0n };
+  const admitted = { count: 0, weight: 0n, readdressed: 0 };
   for (const { fields } of records.of("INVITEE_ADMITTED")) {
     const [inviteeId, voterId] = [String(fields.inviteeId), String(fields.voterId)];
     const weight = weights.get(inviteeId) ?? 0n;
@@ -115,6 +115,7 @@ function admit(
       weights.set(voterId, weight).delete(inviteeId);
       admitted.count++;
       admitted.weight += weight;
+      admitted.readdressed += "readdressed" in fields ? 1 : 0;
     }
   }
   if (admitted.count > 0 && !areMarked && findings.require(!records.isFormat2, "electorate")) {

@@ -82,6 +82,17 @@ export default (data) => {
           expiresAt: data.at(720),
         }),
       ),
+    [`POST ${SPACE}/invitations/{invitationId}/correct`]: (asked) => {
+      const old = ofSpace(asked);
+      const { email } = asked.body;
+      if (
+        data.invitations.some((one) => one !== old && one.spaceId === old.spaceId && one.email === email && isOpen(one))
+      ) {
+        throw new ApiError(409, "already-invited");
+      }
+      Object.assign(old, { state: "REVOKED", endReason: "REPLACED", mailProblem: undefined });
+      return created(send(managedSpaceOf(data, asked), asked.me.id, { ...old, email }));
+    },
     [`POST ${SPACE}/invitations/resend`]: (asked) => {
       const { id } = managedSpaceOf(data, asked);
       const all = data.invitations.filter((one) => one.spaceId === id && isOpen(one) && one.kind !== "LINK");

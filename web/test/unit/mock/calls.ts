@@ -161,6 +161,7 @@ export const CALLS = {
     [`POST ${HARBOUR}/invitations`, 201, { body: { openLink: true } }],
     [`POST ${HARBOUR}/invitations`, 201, { body: { email: zoe.email, role: "AUTHOR", weight: "2" } }],
     [`POST ${HARBOUR}/invitations/{id}/resend`, 200],
+    [`POST ${HARBOUR}/invitations/{id}/correct`, 201, { body: { email: "zoe.right@example.org" } }],
     [`DELETE ${HARBOUR}/invitations/{id}`, 204],
     [`POST ${HARBOUR}/invitations`, 404, { body: { handle: "unknown" } }],
     [`POST ${HARBOUR}/invitations`, 201, { body: { handle: "salma" } }],

@@ -54,6 +54,7 @@ export function Verdict({ result, findings, read, anchor }: Verification & { res
       {admitted.count > 0 && (
         <p>{text("admitted", { number: admitted.count, weight: formatWeight(admitted.weight, scale) })}</p>
       )}
+      {admitted.readdressed > 0 && <p>{text("admitted.readdressed", { number: admitted.readdressed })}</p>}
       {anchor && read.group && (
         <p>
           {text("group")} <Hash of={formatFingerprint(read.group)} />

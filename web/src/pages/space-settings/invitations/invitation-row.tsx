@@ -3,6 +3,9 @@ import { api } from "../../../api/client";
 import { invitationLink } from "../../../api/invitation-link";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { Field } from "../../../components/form/field";
+import type { FormValues } from "../../../components/form/form";
+import { FormButton } from "../../../components/form/form-button";
 import { PersonRow, WideRow } from "../../../components/list/people-table";
 import { UndoNotice } from "../../../components/list/undo-notice";
 import { confirm } from "../../../components/overlay/dialog";
@@ -24,7 +27,7 @@ interface Props {
   scale: WeightScale;
 }
 
-/** An invitation or open link in a list, with buttons to copy, resend or revoke it. */
+/** An invitation or open link in a list, with buttons to copy, correct, resend or revoke it. */
 export function InvitationRow({ invitation: loaded, slug, scale }: Props) {
   const [invitation, setInvitation] = useState(loaded);
   const [isRevoked, setRevoked] = useState(false);
@@ -35,6 +38,14 @@ export function InvitationRow({ invitation: loaded, slug, scale }: Props) {
     const sent = await api.post("/api/v1/spaces/{idOrSlug}/invitations/{invitationId}/resend", { path });
     setInvitation(sent.data);
     toast(text("resent", { name }));
+  };
+  const correct = async (values: FormValues) => {
+    const body = { email: values["email"] ?? "" };
+    const { data } = await api.post("/api/v1/spaces/{idOrSlug}/invitations/{invitationId}/correct", { path, body });
+    setInvitation(data);
+    if (data.id !== id) {
+      toast(text("resent", { name: nameOf(data) }));
+    }
   };
   const revoke = async () => {
     const ask = { title: text("revoke.link"), body: <p>{text("revoke.link.what")}</p>, action: text("revoke") };
@@ -71,6 +82,26 @@ export function InvitationRow({ invitation: loaded, slug, scale }: Props) {
           <>
             {kind === "LINK" && token && state === "PENDING" && (
               <CopyButton value={invitationLink(token)} label={text("copy")} />
+            )}
+            {invitation.email && (
+              <FormButton
+                label={text("correct")}
+                ariaLabel={`${text("correct")}: ${name}`}
+                title={text("correct.title")}
+                action={text("resend")}
+                onSubmit={correct}
+              >
+                <Field
+                  name="email"
+                  type="email"
+                  label={text("correct.email")}
+                  hint={text("correct.what")}
+                  defaultValue={invitation.email}
+                  dir="ltr"
+                  autocomplete="off"
+                  required
+                />
+              </FormButton>
             )}
             {kind !== "LINK" && (
               <ActionButton kind="small" ariaLabel={text("resend.to", { name })} onPress={resend}>

@@ -23,15 +23,20 @@ export function ChangeCard({ of, space }: Props) {
   return (
     <div class="card">
       <p>
-        {text.with(kind === "WEIGHT" || kind === "ROLE" ? `changed.${kind}` : "changed.RULES", {
-          actor: changedBy ? <PersonName id={changedBy} /> : text("a-vote"),
-          person: userId && <PersonName id={userId} />,
-        })}
+        {text.with(
+          kind === "WEIGHT" || kind === "ROLE" || kind === "INVITATION" ? `changed.${kind}` : "changed.RULES",
+          {
+            actor: changedBy ? <PersonName id={changedBy} /> : text("a-vote"),
+            person: userId && <PersonName id={userId} />,
+          },
+        )}
       </p>
-      <dl class="before-after">
-        <Values label={text("before")} lines={before.filter((line) => !after.includes(line))} />
-        <Values label={text("after")} lines={after.filter((line) => !before.includes(line))} />
-      </dl>
+      {kind !== "INVITATION" && (
+        <dl class="before-after">
+          <Values label={text("before")} lines={before.filter((line) => !after.includes(line))} />
+          <Values label={text("after")} lines={after.filter((line) => !before.includes(line))} />
+        </dl>
+      )}
       <div class="facts">
         <time dateTime={changedAt}>{formatTime(new Date(changedAt))}</time>
         {proposalId && <ProposalLink id={proposalId} />}

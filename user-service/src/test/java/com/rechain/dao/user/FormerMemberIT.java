@@ -100,6 +100,9 @@ class FormerMemberIT {
                         "GET " + SPACE + "/join-requests",
                         "DELETE " + SPACE + "/join-requests/me",
                         "POST " + SPACE + "/join-requests/{userId}/refuse")
+                .hidesWith(
+                        "{\"email\":\"ada@example.org\"}",
+                        "POST " + SPACE + "/invitations/{invitationId}/correct")
                 .hidesWith("{}", "POST " + SPACE + "/join-requests")
                 .hidesWith("{}", "POST " + SPACE + "/join-requests/{userId}/admit")
                 .hidesWith("{\"openLink\":true}", "POST " + SPACE + "/invitations")

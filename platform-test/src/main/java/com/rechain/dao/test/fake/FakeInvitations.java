@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +19,7 @@ public final class FakeInvitations {
     private final Map<UUID, Long> weights = new ConcurrentHashMap<>();
     private final Map<UUID, UUID> acceptedBy = new ConcurrentHashMap<>();
     private final Map<UUID, Instant> joinedAt = new ConcurrentHashMap<>();
+    private final Set<UUID> readdressed = ConcurrentHashMap.newKeySet();
 
     FakeInvitations(FakeSpace space) {
         this.space = space;
@@ -40,6 +42,11 @@ public final class FakeInvitations {
                                         .collect(Collectors.joining(",")),
                                 weight));
         return ids;
+    }
+
+    /** Corrects the address of an invitation. */
+    public void readdress(UUID invitationId) {
+        readdressed.add(invitationId);
     }
 
     /** Lets an account accept an invitation now. A member keeps role and weight. */
@@ -86,9 +93,14 @@ public final class FakeInvitations {
         return acceptedBy.entrySet().stream()
                 .filter(accepted -> space.member(accepted.getValue()).isPresent())
                 .map(accepted ->
-                        "{\"invitationId\":\"%s\",\"userId\":\"%s\"}"
-                                .formatted(accepted.getKey(), accepted.getValue()))
+                        "{%s,\"userId\":\"%s\"}"
+                                .formatted(fields(accepted.getKey()), accepted.getValue()))
                 .collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private String fields(UUID invitationId) {
+        return "\"invitationId\":\"%s\",\"readdressed\":%b"
+                .formatted(invitationId, readdressed.contains(invitationId));
     }
 
     /** The rows of this space in the list of an account's memberships. */
@@ -99,14 +111,14 @@ public final class FakeInvitations {
         List<String> accepted =
                 acceptedBy.entrySet().stream()
                         .filter(one -> one.getValue().equals(userId))
-                        .map(one -> "\"" + one.getKey() + "\"")
+                        .map(one -> fields(one.getKey()))
                         .toList();
-        return (accepted.isEmpty() ? Stream.of("null") : accepted.stream())
-                .map(id ->
-                        "{\"spaceId\":\"%s\",\"joinedAt\":\"%s\",\"invitationId\":%s}"
+        return (accepted.isEmpty() ? Stream.of("\"invitationId\":null") : accepted.stream())
+                .map(invitation ->
+                        "{\"spaceId\":\"%s\",\"joinedAt\":\"%s\",%s}"
                                 .formatted(
                                         space.id(),
                                         joinedAt.getOrDefault(userId, Instant.EPOCH),
-                                        id));
+                                        invitation));
     }
 }

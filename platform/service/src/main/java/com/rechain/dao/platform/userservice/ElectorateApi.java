@@ -115,9 +115,13 @@ public interface ElectorateApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Invitee(List<UUID> invitationIds, String weight, @Nullable Integer weightDecimals) {}
 
-    /** A personal invitation, and the member who has accepted it. */
+    /**
+     * A personal invitation, and the member who has accepted it.
+     *
+     * @param readdressed true if the person has that invitation by a corrected address
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Acceptance(UUID invitationId, UUID userId) {}
+    record Acceptance(UUID invitationId, UUID userId, @Nullable Boolean readdressed) {}
 
     /**
      * The person behind a frozen invitation.

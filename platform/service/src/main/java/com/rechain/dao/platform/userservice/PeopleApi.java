@@ -86,10 +86,15 @@ public interface PeopleApi {
      * @param invitationId a personal invitation that the person has accepted; the space is listed
      *     once for each
      * @param role null if an older release of user-service answers
+     * @param readdressed true if the person has that invitation by a corrected address
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record JoinedSpace(
-            UUID spaceId, Instant joinedAt, @Nullable UUID invitationId, @Nullable String role) {}
+            UUID spaceId,
+            Instant joinedAt,
+            @Nullable UUID invitationId,
+            @Nullable String role,
+            @Nullable Boolean readdressed) {}
 
     /** The active accounts. */
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -30,11 +30,21 @@ class VerdictTest {
         assertVerdict(0, "UNCONFIRMED: ", archive());
         assertVerdict(4, "UNCONFIRMED: ", archive(), "--strict");
         assertThat(StandIn.verify(archive()).output())
-                .doesNotContain("VERIFIED")
+                .doesNotContain("VERIFIED", "invited address")
                 .contains(
                         "--log",
                         "--key",
                         "1 invited people were admitted after the start, with the weight 1 of 9");
+    }
+
+    @Test
+    void itCountsThoseWhoWereAdmittedByACorrectedAddress() throws Exception {
+        OperatedVote corrected = new OperatedVote(new SignedLog(), ForgedArchives.WITH_INVITEES);
+        corrected.isReaddressed = true;
+        ForgedArchives.voted(corrected).admit(OperatedVote.INVITEE, ForgedArchives.NEWCOMER);
+        Path archive = zip(corrected.certify().files());
+
+        assertVerdict(0, "For 1 of them, an admin changed the invited address", archive);
     }
 
     @Test

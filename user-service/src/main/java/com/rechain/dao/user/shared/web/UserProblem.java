@@ -25,6 +25,7 @@ public enum UserProblem implements ProblemType {
     SLUG_TAKEN(409, "The slug belongs to another space"),
     JOINING_BY_REQUEST(409, "The owners and admins of the space decide who joins"),
     JOINING_BY_INVITATION(409, "Joining the space needs an invitation"),
+    ALREADY_INVITED(409, "The person has another invitation to the space"),
     ALREADY_MEMBER(409, "The person is a member of the space"),
     USER_BANNED(409, "The person is banned from the space"),
     INVITATION_CLOSED(409, "The invitation cannot be accepted any more"),

@@ -19,7 +19,7 @@ record ChangeView(
         @Schema(
                         examples = "1250",
                         description =
-                                "A weight, a role, a version of the settings, a visibility or a way to join. Null if the person joined by this change")
+                                "A weight, a role, a version of the settings, a visibility, a way to join, or the id of an invitation whose address was corrected. Null if the person joined by this change")
                 @Nullable String before,
         @Schema(examples = "5") String after,
         @Schema(description = "The decimals that weights had then") int weightDecimals,

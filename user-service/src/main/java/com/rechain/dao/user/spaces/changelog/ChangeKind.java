@@ -8,5 +8,7 @@ public enum ChangeKind {
     /** The version of the settings. */
     RULES,
     VISIBILITY,
-    JOINING
+    JOINING,
+    /** An invitation was replaced by one to another address. The values are their ids. */
+    INVITATION
 }

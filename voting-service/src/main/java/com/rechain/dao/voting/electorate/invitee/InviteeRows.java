@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -21,7 +22,7 @@ public final class InviteeRows {
 
     private static final String BY_INVITATIONS =
             """
-            SELECT box.proposal_id, box.space_id, invitee.invitee_id, invitee.voter_id
+            SELECT box.proposal_id, box.space_id, invitee.invitee_id, invitee.voter_id, invitee.invitation_id
             FROM box FORCE INDEX (ix_box_has_invitees_state_space)
             STRAIGHT_JOIN electorate_invitee invitee ON invitee.proposal_id = box.proposal_id
             WHERE box.has_invitees = TRUE AND box.state = 'OPEN' AND box.ends_at > ?\
@@ -55,8 +56,14 @@ public final class InviteeRows {
 
     private InviteeRows() {}
 
-    /** An invitee of an open vote. */
-    record Invitee(UUID proposalId, UUID spaceId, UUID id, boolean isClaimed) {}
+    /**
+     * An invitee of an open vote.
+     *
+     * @param isReaddressed whether the address of the frozen invitation was corrected. That ends an
+     *     invitation, so it has happened after the start
+     */
+    record Invitee(
+            UUID proposalId, UUID spaceId, UUID id, boolean isClaimed, boolean isReaddressed) {}
 
     private record Locked(BigInteger weight, boolean isClaimed) {}
 
@@ -65,6 +72,11 @@ public final class InviteeRows {
             Connection connection, List<PeopleApi.JoinedSpace> accepted, Instant now)
             throws SQLException {
         String marks = Sql.marks(accepted.size());
+        Set<UUID> readdressed =
+                accepted.stream()
+                        .filter(one -> Boolean.TRUE.equals(one.readdressed()))
+                        .map(PeopleApi.JoinedSpace::invitationId)
+                        .collect(Collectors.toSet());
         return Sql.of(BY_INVITATIONS)
                 .with(now)
                 .add(
@@ -80,7 +92,8 @@ public final class InviteeRows {
                                         Columns.id(row, 1),
                                         Columns.id(row, 2),
                                         Columns.id(row, 3),
-                                        row.getBytes(4) != null));
+                                        row.getBytes(4) != null,
+                                        readdressed.contains(Columns.id(row, 5))));
     }
 
     /** The ids of the invitees without an account, by invitation; none unless the vote is open. */
@@ -125,11 +138,13 @@ public final class InviteeRows {
             return false;
         }
         Sql.of(CLAIM).with(voterId, proposalId, invitee.id()).update(connection);
-        LogRecordRows.append(
-                connection,
+        VoteRecord admitted =
                 new VoteRecord(VoteRecord.Kind.INVITEE_ADMITTED, proposalId)
                         .with("inviteeId", invitee.id())
-                        .with("voterId", voterId));
+                        .with("voterId", voterId);
+        LogRecordRows.append(
+                connection,
+                invitee.isReaddressed() ? admitted.with("readdressed", true) : admitted);
         return true;
     }
 

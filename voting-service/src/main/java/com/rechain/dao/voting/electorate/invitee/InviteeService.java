@@ -82,7 +82,12 @@ public class InviteeService {
             UUID inviteeId = unclaimed.get(accepted.invitationId());
             if (inviteeId != null) {
                 claim(
-                        new Invitee(box.proposalId(), box.spaceId(), inviteeId, false),
+                        new Invitee(
+                                box.proposalId(),
+                                box.spaceId(),
+                                inviteeId,
+                                false,
+                                Boolean.TRUE.equals(accepted.readdressed())),
                         accepted.userId());
             }
         }

@@ -78,6 +78,33 @@ class ArchiveIT {
     }
 
     @Test
+    void theLogTellsWhoWasAdmittedByACorrectedAddress() {
+        FakeSpace space = users.aSpace();
+        VoterClient owner = VoterClient.of(space.aMember(1));
+        UUID mistyped = space.invitations().invite(7);
+        UUID right = space.invitations().invite(2);
+        Proposal proposal = Proposal.running(space.id()).ruledBy("{\"inviteesEligible\":true}");
+        archives.open(proposal);
+
+        space.invitations().readdress(mistyped);
+        for (UUID invitation : List.of(mistyped, right)) {
+            VoterClient invitee = VoterClient.of(UUID.randomUUID());
+            space.invitations().accept(invitation, invitee.userId());
+            cast(invitee, proposal, "1");
+        }
+        archives.close(proposal, owner);
+
+        assertThat(verify(null, address(proposal)))
+                .satisfies(verdict -> {
+                    assertVerified(verdict);
+                    assertThat(verdict.output())
+                            .contains(
+                                    "2 invited people were admitted",
+                                    "For 1 of them, an admin changed");
+                });
+    }
+
+    @Test
     void aPrivateVoteWithInviteesThatEndsEarly() {
         FakeSpace space = users.aSpace("PRIVATE");
         VoterClient owner = VoterClient.of(space.aMember(1));

@@ -17,16 +17,26 @@ import java.util.stream.Stream;
 
 /**
  * A personal invitation that a member has accepted. It also stands for the person's invitations
- * that have ended without a membership, because an electorate may have frozen one of those.
+ * that have ended without a membership, and for those that were corrected to the person's address,
+ * because an electorate may have frozen one of those.
  *
  * @param mailboxes the invited one, and the one that the account has confirmed
  */
 record AcceptedInvitation(UUID id, UUID spaceId, UUID accountId, List<String> mailboxes) {
     private static final String ENDED =
             """
-            SELECT id, space_id, account_id, mailbox FROM invitation FORCE INDEX (ix_invitation_%1$s_state)
-            WHERE state IN ('REVOKED', 'DECLINED') AND %1$s IN \
+            SELECT i.id, i.space_id, i.account_id, i.mailbox, i.state = 'ACCEPTED' AS is_accepted, c.id AS corrected_id
+            FROM invitation i FORCE INDEX (ix_invitation_%1$s_state)
+            LEFT JOIN invitation c FORCE INDEX (ix_invitation_corrected_to) ON c.corrected_to = i.id
+            WHERE i.state IN ('ACCEPTED', 'REVOKED', 'DECLINED') AND i.corrected_to IS NULL AND i.%1$s IN \
             """;
+
+    /**
+     * An invitation whose votes the member gets.
+     *
+     * @param readdressed whether it went to an address that an admin has corrected
+     */
+    record Claim(UUID invitationId, boolean readdressed) {}
 
     /** A space, with the id of an account or a mailbox. */
     private record Addressee(UUID spaceId, Object name) {}
@@ -47,9 +57,9 @@ record AcceptedInvitation(UUID id, UUID spaceId, UUID accountId, List<String> ma
     }
 
     /** For each of these, its own id and then those that it stands for. */
-    static Function<AcceptedInvitation, Stream<UUID>> withEarlier(
+    static Function<AcceptedInvitation, Stream<Claim>> withEarlier(
             Primary primary, List<AcceptedInvitation> accepted) {
-        Map<Addressee, List<UUID>> ended =
+        Map<Addressee, List<Claim>> ended =
                 Stream.concat(
                                 ended(
                                         primary,
@@ -66,8 +76,10 @@ record AcceptedInvitation(UUID id, UUID spaceId, UUID accountId, List<String> ma
                                                 Map.Entry::getValue, Collectors.toList())));
         return one ->
                 Stream.concat(
-                        Stream.of(one.id()),
-                        one.addressees().flatMap(to -> ended.getOrDefault(to, List.of()).stream()));
+                                Stream.of(new Claim(one.id(), false)),
+                                one.addressees()
+                                        .flatMap(to -> ended.getOrDefault(to, List.of()).stream()))
+                        .distinct();
     }
 
     private Stream<Addressee> addressees() {
@@ -75,9 +87,9 @@ record AcceptedInvitation(UUID id, UUID spaceId, UUID accountId, List<String> ma
                 .map(name -> new Addressee(spaceId, name));
     }
 
-    private static <T> Stream<Map.Entry<Addressee, UUID>> ended(
+    private static <T> Stream<Map.Entry<Addressee, Claim>> ended(
             Primary primary, String column, Stream<T> values) {
-        List<Map.Entry<Addressee, UUID>> rows =
+        List<List<Map.Entry<Addressee, Claim>>> rows =
                 BulkCalls.of(
                         values.toList(),
                         some ->
@@ -85,15 +97,24 @@ record AcceptedInvitation(UUID id, UUID spaceId, UUID accountId, List<String> ma
                                         Sql.of(ENDED.formatted(column))
                                                 .add(Sql.marks(some.size()), some.toArray())
                                                 .list(c, AcceptedInvitation::endedRow)));
-        return rows.stream();
+        return rows.stream().flatMap(List::stream);
     }
 
-    private static Map.Entry<Addressee, UUID> endedRow(ResultSet row) throws SQLException {
+    private static List<Map.Entry<Addressee, Claim>> endedRow(ResultSet row) throws SQLException {
         UUID accountId = Columns.idOrNull(row, "account_id");
-        return Map.entry(
+        Addressee to =
                 new Addressee(
                         Columns.id(row, "space_id"),
-                        accountId == null ? row.getString("mailbox") : accountId),
-                Columns.id(row, "id"));
+                        accountId == null ? row.getString("mailbox") : accountId);
+        return Stream.concat(
+                        Stream.ofNullable(
+                                        row.getBoolean("is_accepted")
+                                                ? null
+                                                : Columns.id(row, "id"))
+                                .map(id -> new Claim(id, false)),
+                        Stream.ofNullable(Columns.idOrNull(row, "corrected_id"))
+                                .map(id -> new Claim(id, true)))
+                .map(claim -> Map.entry(to, claim))
+                .toList();
     }
 }

@@ -33,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class InviteeContacts {
     private static final String FROZEN =
-            "SELECT * FROM invitation WHERE space_id = ? AND kind <> 'LINK' AND id IN ";
+            """
+            SELECT i.*, f.id AS frozen_id FROM invitation f JOIN invitation i ON i.id = COALESCE(f.corrected_to, f.id)
+            WHERE f.space_id = ? AND f.kind <> 'LINK' AND f.id IN \
+            """;
     private static final String LINKS =
             """
             SELECT l.id, l.subject_id, l.address, COALESCE(i.invitee_locale, inviter.locale) AS locale
@@ -54,9 +57,13 @@ class InviteeContacts {
     }
 
     /**
-     * A frozen invitation, its person, and the newest one that is unanswered, else the frozen one.
+     * A frozen invitation, its person, and the newest one that is unanswered, else the addressed
+     * one.
+     *
+     * @param addressed the frozen one, or the one to its corrected address
      */
-    private record Invited(Invitation frozen, InvitedPerson person, Invitation latest) {}
+    private record Invited(
+            UUID frozenId, Invitation addressed, InvitedPerson person, Invitation latest) {}
 
     private record OpenLink(UUID id, UUID invitationId, String address, @Nullable String locale) {}
 
@@ -83,21 +90,27 @@ class InviteeContacts {
     }
 
     private static List<Invited> invited(SpaceFacts facts, List<UUID> ids) throws SQLException {
-        List<Invitation> frozen =
+        List<Map.Entry<UUID, Invitation>> frozen =
                 Sql.of(FROZEN)
                         .with(facts.spaceId())
                         .add(Sql.marks(ids.size()), ids.toArray())
-                        .list(facts.connection(), InvitationRows::invitation);
+                        .list(
+                                facts.connection(),
+                                row ->
+                                        Map.entry(
+                                                Columns.id(row, "frozen_id"),
+                                                InvitationRows.invitation(row)));
         Map<Invitee, InvitedPerson> people =
-                facts.people(frozen.stream().map(Invitation::invitee).toList());
+                facts.people(frozen.stream().map(one -> one.getValue().invitee()).toList());
         Map<InvitedPerson, List<Invitation>> unanswered = facts.unanswered(people.values());
         List<Invited> all = new ArrayList<>();
-        for (Invitation one : frozen) {
+        for (Map.Entry<UUID, Invitation> entry : frozen) {
+            Invitation one = entry.getValue();
             InvitedPerson person = Objects.requireNonNull(people.get(one.invitee()));
             Optional<Invitation> latest =
                     unanswered.getOrDefault(person, List.of()).stream()
                             .max(Comparator.comparing(Invitation::sentAt));
-            all.add(new Invited(one, person, latest.orElse(one)));
+            all.add(new Invited(entry.getKey(), one, person, latest.orElse(one)));
         }
         return all;
     }
@@ -121,14 +134,14 @@ class InviteeContacts {
     private static InviteeContact contact(
             Invited one, @Nullable ContactView account, @Nullable OpenLink link) {
         // Admins learn neither the account behind an address nor the address of an account.
-        String email = one.frozen().invitee() instanceof Invitee.Address to ? to.text() : null;
+        String email = one.addressed().invitee() instanceof Invitee.Address to ? to.text() : null;
         String name =
                 email == null && account != null
                         ? account.displayName()
                         : one.latest().offer().name();
         Contact reader = link == null ? null : reader(one, account, link);
         return new InviteeContact(
-                one.frozen().id(),
+                one.frozenId(),
                 name,
                 email == null || email.isEmpty() ? null : email,
                 one.person().state() == MembershipState.ACTIVE ? one.person().accountId() : null,
@@ -141,7 +154,7 @@ class InviteeContacts {
             Invited one, @Nullable ContactView account, OpenLink link) {
         if (one.person().accountId() == null) {
             return new Contact(
-                    one.frozen().id(),
+                    one.frozenId(),
                     link.address(),
                     link.locale(),
                     null,

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.electorate.invitee;
 import com.rechain.dao.platform.sql.Columns;
 import com.rechain.dao.platform.sql.Primary;
 import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.user.spaces.electorate.invitee.AcceptedInvitation.Claim;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -48,7 +49,7 @@ public class InviteeService {
     }
 
     /** A personal invitation, and the member who has accepted it or a later one. */
-    public record Acceptance(UUID invitationId, UUID userId) {}
+    public record Acceptance(UUID invitationId, UUID userId, boolean readdressed) {}
 
     /**
      * A space of which an account is a member.
@@ -57,7 +58,11 @@ public class InviteeService {
      *     the space is listed once for each
      */
     public record JoinedSpace(
-            UUID spaceId, Instant joinedAt, @Nullable UUID invitationId, String role) {}
+            UUID spaceId,
+            Instant joinedAt,
+            @Nullable UUID invitationId,
+            String role,
+            boolean readdressed) {}
 
     /**
      * The invitees with weight at a past instant. None of them is in the electorate of that
@@ -80,21 +85,27 @@ public class InviteeService {
                         Sql.of(ACCEPTED)
                                 .with(spaceId, since, since)
                                 .list(c, AcceptedInvitation::read));
-        Function<AcceptedInvitation, Stream<UUID>> ids =
+        Function<AcceptedInvitation, Stream<Claim>> claims =
                 AcceptedInvitation.withEarlier(primary, accepted);
         return accepted.stream()
-                .flatMap(one -> ids.apply(one).map(id -> new Acceptance(id, one.accountId())))
+                .flatMap(one ->
+                        claims.apply(one)
+                                .map(claim ->
+                                        new Acceptance(
+                                                claim.invitationId(),
+                                                one.accountId(),
+                                                claim.readdressed())))
                 .toList();
     }
 
     List<JoinedSpace> memberships(UUID accountId) {
         List<MembershipRow> rows =
                 primary.call(c -> Sql.of(MEMBERSHIPS).with(accountId).list(c, MembershipRow::read));
-        Function<AcceptedInvitation, Stream<UUID>> ids =
+        Function<AcceptedInvitation, Stream<Claim>> claims =
                 AcceptedInvitation.withEarlier(
                         primary,
                         rows.stream().flatMap(row -> Stream.ofNullable(row.accepted())).toList());
-        return rows.stream().flatMap(row -> row.listed(ids)).distinct().toList();
+        return rows.stream().flatMap(row -> row.listed(claims)).distinct().toList();
     }
 
     private record MembershipRow(
@@ -107,10 +118,15 @@ public class InviteeService {
                     row.getBytes("id") == null ? null : AcceptedInvitation.read(row));
         }
 
-        Stream<JoinedSpace> listed(Function<AcceptedInvitation, Stream<UUID>> ids) {
+        Stream<JoinedSpace> listed(Function<AcceptedInvitation, Stream<Claim>> claims) {
             return accepted == null
-                    ? Stream.of(new JoinedSpace(spaceId, joinedAt, null, role))
-                    : ids.apply(accepted).map(id -> new JoinedSpace(spaceId, joinedAt, id, role));
+                    ? Stream.of(new JoinedSpace(spaceId, joinedAt, null, role, false))
+                    : claims.apply(accepted).map(this::joinedBy);
+        }
+
+        private JoinedSpace joinedBy(Claim claim) {
+            return new JoinedSpace(
+                    spaceId, joinedAt, claim.invitationId(), role, claim.readdressed());
         }
     }
 }

@@ -14,7 +14,9 @@ import com.rechain.dao.user.spaces.invitation.InvitationView;
 import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.AlreadyInvited;
 import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.AlreadyMember;
 import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.Closed;
+import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.HasOtherInvitation;
 import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.Invited;
+import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.NoAddress;
 import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.NotAllowed;
 import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.Revoked;
 import com.rechain.dao.user.spaces.invitation.admin.InviteOutcome.SentAgain;
@@ -207,7 +209,7 @@ public class InvitationResource {
                         SpaceKey.parse(idOrSlug), caller.require().userId(), invitationId));
     }
 
-    private static Response respond(InviteOutcome outcome) {
+    static Response respond(InviteOutcome outcome) {
         return switch (outcome) {
             case Invited(InvitationView invitation) ->
                     Response.status(Response.Status.CREATED).entity(invitation).build();
@@ -217,6 +219,14 @@ public class InvitationResource {
             case AlreadyMember() ->
                     ProblemResponses.of(
                             UserProblem.ALREADY_MEMBER.with("There is nothing to invite them to."));
+            case HasOtherInvitation() ->
+                    ProblemResponses.of(
+                            UserProblem.ALREADY_INVITED.with(
+                                    "Revoke the invitation to that address first, then correct this one."));
+            case NoAddress() ->
+                    ProblemResponses.of(
+                            PlatformProblem.STATE_CONFLICT.with(
+                                    "This invitation has no address to correct."));
             case UserBanned() ->
                     ProblemResponses.of(
                             UserProblem.USER_BANNED.with("Lift the ban first, then invite them."));

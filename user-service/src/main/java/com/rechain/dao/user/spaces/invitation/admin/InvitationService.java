@@ -44,8 +44,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets owners and admins invite people, and revoke and resend invitations. They can only offer
- * roles that they could give a new member themselves.
+ * Lets owners and admins invite people, and correct, revoke and resend invitations. They can only
+ * offer roles that they could give a new member themselves.
  */
 @ApplicationScoped
 class InvitationService {
@@ -56,6 +56,7 @@ class InvitationService {
     private final Roster roster;
     private final Invitations invitations;
     private final SingleInvitations sending;
+    private final AddressCorrections corrections;
     private final InvitationReview review;
     private final InvitationMails mails;
     private final WeightLedger ledger;
@@ -66,6 +67,7 @@ class InvitationService {
             Roster roster,
             Invitations invitations,
             SingleInvitations sending,
+            AddressCorrections corrections,
             InvitationReview review,
             InvitationMails mails,
             WeightLedger ledger,
@@ -74,6 +76,7 @@ class InvitationService {
         this.roster = roster;
         this.invitations = invitations;
         this.sending = sending;
+        this.corrections = corrections;
         this.review = review;
         this.mails = mails;
         this.ledger = ledger;
@@ -111,6 +114,17 @@ class InvitationService {
         return sent.isNew()
                 ? new Invited(sent.invitation())
                 : new AlreadyInvited(sent.invitation());
+    }
+
+    /** Replaces an invitation that is pending or has expired by one to another address. */
+    @Transactional
+    InviteOutcome correct(SpaceKey key, UUID editorId, UUID invitationId, EmailAddress address) {
+        Invitee.Address to = Invitee.Address.of(address);
+        return change(
+                key,
+                editorId,
+                invitationId,
+                (old, now) -> corrections.correct(old, to, editorId, now));
     }
 
     /** Revokes an invitation. Doing it again changes nothing. */

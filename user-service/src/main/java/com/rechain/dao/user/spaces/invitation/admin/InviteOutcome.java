@@ -16,6 +16,12 @@ sealed interface InviteOutcome {
 
     record AlreadyMember() implements InviteOutcome {}
 
+    /** The corrected address has a pending invitation of its own. */
+    record HasOtherInvitation() implements InviteOutcome {}
+
+    /** The invitation is for an account, is an open link, or its address was erased. */
+    record NoAddress() implements InviteOutcome {}
+
     record UserBanned() implements InviteOutcome {}
 
     /** The invitation was answered or revoked before. */

@@ -4,6 +4,7 @@ import static com.rechain.dao.user.support.FreshReads.fresh;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
@@ -242,6 +243,108 @@ class InviteesIT {
 
         revoke(corrected);
         contact(frozen).body("email", equalTo(email)).body("reader", nullValue());
+    }
+
+    @Test
+    void aCorrectedAddressGetsTheLinkAndThePlaceAndIsLogged() {
+        Mailbox mailbox =
+                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
+        Mailbox.markConfirmed(primary, ada.handle());
+        String mistyped = anAddress();
+        String frozen = invite(Map.of("email", mistyped, "weight", "2"));
+        Instant start = now();
+
+        String right =
+                correct(frozen, ada.email())
+                        .statusCode(201)
+                        .body("weight", equalTo("2"))
+                        .extract()
+                        .path("id");
+
+        assertThat(mailbox.hasOpenLink(mistyped, LinkKind.ACCEPT_INVITATION)).isFalse();
+        assertThat(mailbox.hasOpenLink(ada.email(), LinkKind.ACCEPT_INVITATION)).isTrue();
+        invitees(start).then().body("invitationIds", contains(List.of(frozen)));
+        invitees(now()).then().body("invitationIds", contains(List.of(right)));
+        contact(frozen)
+                .body("invitationId", equalTo(frozen))
+                .body("reader.address", equalTo(ada.email()));
+        fresh(owner.asks())
+                .get("/api/v1/spaces/{id}/changes?kind=INVITATION", space)
+                .then()
+                .body("items.changedBy", contains(owner.id().toString()))
+                .body("items.before", contains(frozen))
+                .body("items.after", contains(right));
+        answer(ada, right, "accept");
+        for (Response listed : List.of(memberships(ada), acceptances(start))) {
+            listed.then()
+                    .body("invitationId", contains(right, frozen))
+                    .body("readdressed", contains(false, true));
+        }
+        correct(right, anAddress()).statusCode(409).body("code", equalTo("invitation-closed"));
+    }
+
+    @Test
+    void afterSeveralCorrectionsOnlyTheLastAddressHasThePlace() {
+        Person ben = Person.create();
+        Mailbox.markConfirmed(primary, ada.handle());
+        Mailbox.markConfirmed(primary, ben.handle());
+        String frozen = invite(Map.of("email", ben.email()));
+        String heavier = invite(Map.of("email", ben.email(), "weight", "2"));
+        String mistyped = correct(heavier, anAddress()).statusCode(201).extract().path("id");
+        correct(mistyped, ada.email()).statusCode(201);
+
+        String ofBen = invite(Map.of("email", ben.email()));
+        answer(ben, ofBen, "accept");
+        answer(ada, invite(Map.of("handle", ada.handle())), "accept");
+
+        memberships(ben).then().body("invitationId", contains(ofBen));
+        memberships(ada)
+                .then()
+                .body(
+                        "findAll { it.readdressed }.invitationId",
+                        containsInAnyOrder(frozen, heavier, mistyped));
+    }
+
+    @Test
+    void aCorrectionTakesNoPlaceFromAMemberWhoHasJoinedUnderAnotherAddress() {
+        Mailbox mailbox =
+                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
+        String email = anAddress();
+        String frozen = invite(Map.of("email", email));
+        String accepted = invite(Map.of("email", email, "weight", "2"));
+        String link = mailbox.path(email, LinkKind.ACCEPT_INVITATION);
+        ada.asks().post("/api/v1/invitation-links" + link.substring(link.lastIndexOf('/')));
+
+        String other =
+                correct(invite(Map.of("email", email)), anAddress())
+                        .statusCode(201)
+                        .extract()
+                        .path("id");
+
+        memberships(ada).then().body("invitationId", contains(accepted, frozen));
+        correct(other, email).statusCode(409).body("code", equalTo("already-member"));
+    }
+
+    @Test
+    void aCorrectionNeedsAnAddressThatHasNoPlaceYet() {
+        Mailbox.markConfirmed(primary, owner.handle());
+        Mailbox.markConfirmed(primary, ada.handle());
+        String email = anAddress();
+        String open = invite(Map.of("email", email));
+        String byHandle = invite(Map.of("handle", ada.handle()));
+
+        correct(open, owner.email()).statusCode(409).body("code", equalTo("already-member"));
+        correct(open, ada.email()).statusCode(409).body("code", equalTo("already-invited"));
+        correct(byHandle, anAddress()).statusCode(409).body("code", equalTo("state-conflict"));
+        correct(open, "ada").statusCode(400);
+        correct(UUID.randomUUID().toString(), email).statusCode(404);
+        correct(open, email).statusCode(200).body("id", equalTo(open));
+    }
+
+    private ValidatableResponse correct(String invitation, String email) {
+        return owner.sends(Map.of("email", email))
+                .post("/api/v1/spaces/{id}/invitations/{one}/correct", space, invitation)
+                .then();
     }
 
     private void revoke(String invitation) {
