@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.openapi.ServiceDescription;
-import com.rechain.dao.platform.space.SpaceRole;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.Map;
 import java.util.TreeMap;

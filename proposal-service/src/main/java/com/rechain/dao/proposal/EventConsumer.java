@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal;
 
-import com.rechain.dao.platform.event.EventDispatcher;
+import com.rechain.dao.platform.background.event.EventDispatcher;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal;
 
-import com.rechain.dao.platform.production.ProductionCheck;
+import com.rechain.dao.platform.runtime.production.ProductionCheck;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package com.rechain.dao.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.production.ProductionCheck.Finding;
-import com.rechain.dao.platform.production.ProductionCheck.Severity;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.runtime.production.ProductionCheck.Finding;
+import com.rechain.dao.platform.runtime.production.ProductionCheck.Severity;
 import com.rechain.dao.test.fake.TestSettings;
 import java.time.Duration;
 import java.util.Map;

@@ -7,7 +7,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.replica.monitor.HeartbeatMonitor;
+import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.common.ResourceArg;

@@ -2,11 +2,11 @@ package com.rechain.dao.voting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.voting.electorate.freeze.ElectorateConfig;
-import com.rechain.dao.voting.result.ClosingConfig;
-import com.rechain.dao.voting.stream.StreamConfig;
-import com.rechain.dao.voting.tally.TallyConfig;
-import com.rechain.dao.voting.writer.queue.BallotWriterConfig;
+import com.rechain.dao.voting.box.electorate.freeze.ElectorateConfig;
+import com.rechain.dao.voting.casting.writer.queue.BallotWriterConfig;
+import com.rechain.dao.voting.counting.closing.ClosingConfig;
+import com.rechain.dao.voting.counting.tally.TallyConfig;
+import com.rechain.dao.voting.overview.stream.StreamConfig;
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;

@@ -3,7 +3,7 @@ package com.rechain.dao.voting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeUserServiceResource;
 import io.quarkus.test.common.ResourceArg;

@@ -27,7 +27,7 @@ public final class RateLimiter {
     private static final String TURNS = "dao.gateway.turns";
 
     private final Buckets buckets;
-    private final Turns turns;
+    private final AccountConcurrencyLimit turns;
     private final long longestWaitMillis;
     private final RequestHeaders headers;
     private final MeterRegistry registry;
@@ -42,12 +42,12 @@ public final class RateLimiter {
             RequestHeaders headers,
             MeterRegistry registry) {
         this.buckets = buckets;
-        this.turns = new Turns(config.factor());
+        this.turns = new AccountConcurrencyLimit(config.factor());
         this.longestWaitMillis = config.longestWait().toMillis();
         this.headers = headers;
         this.registry = registry;
-        Gauge.builder(TURNS, turns, Turns::running).tag("state", "running").register(registry);
-        Gauge.builder(TURNS, turns, Turns::waiting).tag("state", "waiting").register(registry);
+        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::running).tag("state", "running").register(registry);
+        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::waiting).tag("state", "waiting").register(registry);
         // A rate needs a first value of 0.
         for (RequestKind kind : RequestKind.values()) {
             for (Scope scope : Scope.values()) {

@@ -64,7 +64,7 @@ class RateLimiterIT {
             }
         });
         String token = person(ada);
-        int most = Turns.AT_A_TIME + Turns.MOST_WAITING;
+        int most = AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.MOST_WAITING;
         List<Integer> statuses = new CopyOnWriteArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i <= most; i++) {
@@ -75,11 +75,11 @@ class RateLimiterIT {
                                                 .statusCode()));
             }
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> statuses.contains(429) && held.size() >= Turns.AT_A_TIME);
+                    .until(() -> statuses.contains(429) && held.size() >= AccountConcurrencyLimit.AT_A_TIME);
 
             assertThat(vote(gateway, "a")).isEqualTo(201);
             assertThat(found(gateway, 1, TRUSTED.good(), HALL)).containsExactly(201);
-            assertThat(held).hasSize(Turns.AT_A_TIME);
+            assertThat(held).hasSize(AccountConcurrencyLimit.AT_A_TIME);
 
             service.respondWith(request -> request.response().setStatusCode(201).end());
             held.forEach(request -> request.response().setStatusCode(201).end());
@@ -98,11 +98,11 @@ class RateLimiterIT {
         HttpRequest.Builder request =
                 gateway.request("/api/v1/users/me")
                         .header("Authorization", "Bearer " + person(ada));
-        for (int i = 0; i < Turns.AT_A_TIME; i++) {
+        for (int i = 0; i < AccountConcurrencyLimit.AT_A_TIME; i++) {
             var _ = gateway.http().sendAsync(request.build(), BodyHandlers.discarding());
         }
-        await().until(() -> held.size() == Turns.AT_A_TIME);
-        assertThat(turns(gateway, "running")).isEqualTo(Turns.AT_A_TIME);
+        await().until(() -> held.size() == AccountConcurrencyLimit.AT_A_TIME);
+        assertThat(turns(gateway, "running")).isEqualTo(AccountConcurrencyLimit.AT_A_TIME);
 
         HttpResponse<String> refused = gateway.send(request);
 
@@ -112,7 +112,7 @@ class RateLimiterIT {
         assertThat(turns(gateway, "waiting")).isZero();
         held.forEach(one -> one.response().end());
         await().until(() -> turns(gateway, "running") == 0);
-        assertThat(held).hasSize(Turns.AT_A_TIME);
+        assertThat(held).hasSize(AccountConcurrencyLimit.AT_A_TIME);
     }
 
     @ParameterizedTest
@@ -123,7 +123,7 @@ class RateLimiterIT {
                 "GET /api/v1/users/me %s\r\nHost: a\r\nAuthorization: Bearer %s\r\n\r\n"
                         .formatted(version, person(ada));
 
-        for (int i = 0; i < 3 * Turns.AT_A_TIME; i++) {
+        for (int i = 0; i < 3 * AccountConcurrencyLimit.AT_A_TIME; i++) {
             try (RawClient client = new RawClient(gateway.port())) {
                 assertThat(client.send(request).readToEnd()).contains(" 201 ").endsWith("stored");
             }
@@ -221,14 +221,14 @@ class RateLimiterIT {
         service.respondWith(held::add);
         List<Integer> statuses = new CopyOnWriteArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i <= Turns.AT_A_TIME + Turns.MOST_WAITING; i++) {
+            for (int i = 0; i <= AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.MOST_WAITING; i++) {
                 String proposal = "q" + i;
                 var _ = threads.submit(() -> statuses.add(vote(gateway, proposal)));
             }
             try {
                 await().atMost(Duration.ofMinutes(1))
-                        .until(() -> statuses.contains(429) && held.size() >= Turns.AT_A_TIME);
-                assertThat(held).hasSize(Turns.AT_A_TIME);
+                        .until(() -> statuses.contains(429) && held.size() >= AccountConcurrencyLimit.AT_A_TIME);
+                assertThat(held).hasSize(AccountConcurrencyLimit.AT_A_TIME);
             } finally {
                 service.respondWith(request -> request.response().setStatusCode(201).end());
                 held.forEach(request -> request.response().setStatusCode(400).end());

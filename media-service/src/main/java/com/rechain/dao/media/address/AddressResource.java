@@ -1,7 +1,7 @@
 package com.rechain.dao.media.address;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.media.MediaConfig;
 import com.rechain.dao.platform.file.FileKey;
-import com.rechain.dao.platform.internal.InternalConfig;
+import com.rechain.dao.platform.runtime.InternalConfig;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

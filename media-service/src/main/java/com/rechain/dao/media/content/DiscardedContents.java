@@ -1,7 +1,7 @@
 package com.rechain.dao.media.content;
 
 import com.rechain.dao.media.store.UploadParts;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package com.rechain.dao.media.file;
 import com.rechain.dao.media.MediaConfig;
 import com.rechain.dao.media.content.DiscardedContents;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package com.rechain.dao.media.file;
 
 import com.rechain.dao.platform.file.FileKey;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,10 +1,10 @@
 package com.rechain.dao.media.intake;
 
 import com.rechain.dao.media.file.FileCatalogue;
-import com.rechain.dao.platform.event.Event;
-import com.rechain.dao.platform.event.EventHandler;
-import com.rechain.dao.platform.event.EventPayloads;
-import com.rechain.dao.platform.event.PoisonEventException;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.file.FileKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;

@@ -3,7 +3,7 @@ package com.rechain.dao.media.personaldata;
 import com.rechain.dao.media.file.FileCatalogue;
 import com.rechain.dao.media.file.Quotas;
 import com.rechain.dao.media.upload.PartialUploads;
-import com.rechain.dao.platform.personaldata.PersonalDataRemoval;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataRemoval;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 

@@ -1,11 +1,11 @@
 package com.rechain.dao.media.personaldata;
 
 import com.rechain.dao.media.file.FileView;
+import com.rechain.dao.platform.domain.personaldata.PageQuery;
+import com.rechain.dao.platform.domain.personaldata.PersonalData;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
 import com.rechain.dao.platform.file.FileKey;
-import com.rechain.dao.platform.personaldata.PageQuery;
-import com.rechain.dao.platform.personaldata.PersonalData;
-import com.rechain.dao.platform.personaldata.PersonalDataDocument;
-import com.rechain.dao.platform.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Columns;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package com.rechain.dao.media.removal;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.file.FileKey;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.quarkus.security.Authenticated;

@@ -2,10 +2,10 @@ package com.rechain.dao.media.serving;
 
 import com.rechain.dao.media.content.ContentStore;
 import com.rechain.dao.media.file.ReadableFile;
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.EncodedPicture.Format;
-import com.rechain.dao.media.picture.FileType;
 import com.rechain.dao.media.store.FileStore.StoredFile;
-import com.rechain.dao.platform.export.DownloadName;
+import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.request.IfNoneMatch;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,7 +1,7 @@
 package com.rechain.dao.media.setup;
 
 import com.rechain.dao.media.MediaConfig;
-import com.rechain.dao.platform.production.ProductionCheck;
+import com.rechain.dao.platform.runtime.production.ProductionCheck;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package com.rechain.dao.media.space;
 
 import com.rechain.dao.media.MediaProblem;
-import com.rechain.dao.platform.auth.Caller;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.space.SpaceLookup;
+import com.rechain.dao.platform.domain.userservice.OperatorLookup;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.space.Membership;
-import com.rechain.dao.platform.space.SpaceLookup;
-import com.rechain.dao.platform.userservice.OperatorLookup;
-import com.rechain.dao.platform.userservice.UserServiceClient;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.Objects;

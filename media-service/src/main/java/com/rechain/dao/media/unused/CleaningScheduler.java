@@ -3,7 +3,7 @@ package com.rechain.dao.media.unused;
 import com.rechain.dao.media.content.DiscardedContents;
 import com.rechain.dao.media.store.StoreException;
 import com.rechain.dao.media.upload.PartialUploads;
-import com.rechain.dao.platform.failure.RetryLog;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;

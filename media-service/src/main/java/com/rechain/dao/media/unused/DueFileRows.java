@@ -1,7 +1,7 @@
 package com.rechain.dao.media.unused;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

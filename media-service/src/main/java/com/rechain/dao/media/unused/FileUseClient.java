@@ -1,7 +1,7 @@
 package com.rechain.dao.media.unused;
 
-import com.rechain.dao.platform.fileuse.FileUseRequest;
-import com.rechain.dao.platform.userservice.SpacesApi;
+import com.rechain.dao.platform.domain.fileuse.FileUseRequest;
+import com.rechain.dao.platform.domain.userservice.SpacesApi;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Collection;
 import java.util.HashSet;

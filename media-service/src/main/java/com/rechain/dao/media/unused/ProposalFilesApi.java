@@ -1,9 +1,9 @@
 package com.rechain.dao.media.unused;
 
-import com.rechain.dao.platform.failure.ServiceErrors;
-import com.rechain.dao.platform.fileuse.FileUseRequest;
-import com.rechain.dao.platform.fileuse.FileUseView;
-import com.rechain.dao.platform.internal.InternalSecretHeaders;
+import com.rechain.dao.platform.domain.fileuse.FileUseRequest;
+import com.rechain.dao.platform.domain.fileuse.FileUseView;
+import com.rechain.dao.platform.http.internal.InternalSecretHeaders;
+import com.rechain.dao.platform.runtime.failure.ServiceErrors;
 import io.quarkus.rest.client.reactive.ClientExceptionMapper;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;

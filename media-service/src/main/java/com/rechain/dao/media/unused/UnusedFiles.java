@@ -3,7 +3,7 @@ package com.rechain.dao.media.unused;
 import com.rechain.dao.media.MediaConfig;
 import com.rechain.dao.media.file.FileCatalogue;
 import com.rechain.dao.media.file.MediaFile;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -10,7 +10,7 @@ import com.rechain.dao.media.upload.Uploads.Received;
 import com.rechain.dao.media.upload.body.BodyReceiver;
 import com.rechain.dao.media.upload.body.TemporaryFile;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package com.rechain.dao.media.upload;
 
 import com.rechain.dao.media.MediaProblem;
-import com.rechain.dao.media.picture.FileCheck;
-import com.rechain.dao.media.picture.FileVerdict;
+import com.rechain.dao.media.format.FileCheck;
+import com.rechain.dao.media.format.FileVerdict;
+import com.rechain.dao.media.format.document.OfficeArchive;
 import com.rechain.dao.media.picture.PictureRefusal;
-import com.rechain.dao.media.picture.document.OfficeArchive;
 import com.rechain.dao.media.store.StoreException;
 import com.rechain.dao.media.upload.body.BodyReceiver;
 import com.rechain.dao.platform.problem.PlatformProblem;

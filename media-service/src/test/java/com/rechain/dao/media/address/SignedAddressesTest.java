@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.media.MediaConfig;
 import com.rechain.dao.platform.file.FileKey;
-import com.rechain.dao.platform.internal.InternalConfig;
+import com.rechain.dao.platform.runtime.InternalConfig;
 import com.rechain.dao.test.fake.TestSettings;
 import java.time.Clock;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.media.store.FileStore;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeUserServiceResource;

@@ -2,7 +2,7 @@ package com.rechain.dao.media.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeUserServiceResource;

@@ -1,9 +1,9 @@
 package com.rechain.dao.media.personaldata;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.event.Event;
-import com.rechain.dao.platform.personaldata.AccountEventHandler;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.domain.personaldata.AccountEventHandler;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalServiceResource;

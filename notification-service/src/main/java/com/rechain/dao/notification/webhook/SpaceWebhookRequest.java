@@ -1,7 +1,7 @@
 package com.rechain.dao.notification.webhook;
 
+import com.rechain.dao.platform.background.webhook.WebhookUrl;
 import com.rechain.dao.platform.problem.FieldError;
-import com.rechain.dao.platform.webhook.WebhookUrl;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.webhook;
 
-import com.rechain.dao.notification.directory.AdminCheck;
+import com.rechain.dao.notification.facts.client.AdminCheck;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import jakarta.enterprise.context.ApplicationScoped;

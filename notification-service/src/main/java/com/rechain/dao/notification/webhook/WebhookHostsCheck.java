@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.webhook;
 
-import com.rechain.dao.platform.production.ProductionCheck;
+import com.rechain.dao.platform.runtime.production.ProductionCheck;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package com.rechain.dao.notification.webhook;
 
+import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.FieldError;
-import com.rechain.dao.platform.response.EntityTag;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;

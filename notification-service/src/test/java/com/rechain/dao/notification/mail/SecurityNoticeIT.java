@@ -2,10 +2,10 @@ package com.rechain.dao.notification.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.MailQueue;
 import com.rechain.dao.notification.mail.queue.MailRequest;
-import com.rechain.dao.notification.phrase.Language;
-import com.rechain.dao.notification.phrase.Phrases;
 import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.SentMails;

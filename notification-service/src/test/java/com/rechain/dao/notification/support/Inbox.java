@@ -2,7 +2,7 @@ package com.rechain.dao.notification.support;
 
 import static io.restassured.RestAssured.given;
 
-import com.rechain.dao.notification.preference.NotificationKind;
+import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.test.security.TestTokens;
 import io.restassured.http.ContentType;
 import io.restassured.specification.RequestSpecification;

@@ -169,7 +169,7 @@ public final class ServiceArchitecture {
     static final ArchRule USER_SERVICE_HAS_ONE_CLIENT =
             noClasses()
                     .that()
-                    .resideOutsideOfPackage("..platform.userservice..")
+                    .resideOutsideOfPackage("..platform.domain.userservice..")
                     .should()
                     .beAnnotatedWith(
                             describe(

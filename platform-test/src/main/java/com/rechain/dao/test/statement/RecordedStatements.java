@@ -36,7 +36,7 @@ final class RecordedStatements {
     private static final String OURS = "com.rechain.dao.";
     // Classes that every statement passes through do not tell where it comes from.
     private static final Pattern SHARED_SQL_CODE =
-            Pattern.compile("com\\.rechain\\.dao\\.\\w+\\.(database|sql)\\..*");
+            Pattern.compile("com\\.rechain\\.dao\\.(\\w+|platform\\.storage)\\.(database|sql)\\..*");
     private static final StackWalker STACK = StackWalker.getInstance();
 
     private static boolean begun;
@@ -86,7 +86,7 @@ final class RecordedStatements {
                 frames.map(StackWalker.StackFrame::getClassName)
                         .filter(name -> name.startsWith(OURS))
                         .filter(name -> !name.startsWith(OURS + "test.statement."))
-                        .filter(name -> !name.startsWith(OURS + "platform.measure."))
+                        .filter(name -> !name.startsWith(OURS + "platform.runtime.measure."))
                         .filter(name -> !SHARED_SQL_CODE.matcher(name).matches())
                         .map(name -> name.replaceAll("(_Subclass|_ClientProxy|\\$.*)$", ""))
                         .findFirst());

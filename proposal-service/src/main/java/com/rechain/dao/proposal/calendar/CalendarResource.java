@@ -2,14 +2,14 @@ package com.rechain.dao.proposal.calendar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.Etags;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.request.IfNoneMatch;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import com.rechain.dao.proposal.proposal.access.SpaceAccess;

@@ -1,17 +1,17 @@
 package com.rechain.dao.proposal.comment;
 
+import com.rechain.dao.platform.cache.response.PreparedResponse;
+import com.rechain.dao.platform.cache.response.ResponseCache;
+import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.platform.cache.spec.Tags;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.paging.Cursor;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.paging.PageLimit;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.replica.Versioned;
-import com.rechain.dao.platform.replica.freshness.Freshness;
-import com.rechain.dao.platform.response.PreparedResponse;
-import com.rechain.dao.platform.response.ResponseCache;
-import com.rechain.dao.platform.response.ResponseCacheFactory;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.freshness.Freshness;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.comment.discussion.DiscussionView;
 import com.rechain.dao.proposal.comment.discussion.Discussions;

@@ -1,15 +1,15 @@
 package com.rechain.dao.proposal.comment;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.idempotency.IdempotencyKeys;
-import com.rechain.dao.platform.idempotency.IdempotentRequest;
-import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.response.ConditionalResponses;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.runtime.MemoryFirst;
+import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
+import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import com.rechain.dao.proposal.proposal.api.PageParameters;

@@ -1,12 +1,12 @@
 package com.rechain.dao.proposal.comment;
 
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.comment.discussion.Discussions;
 import com.rechain.dao.proposal.comment.discussion.ModerationAction;
 import com.rechain.dao.proposal.comment.discussion.ModerationLog;

@@ -1,12 +1,12 @@
 package com.rechain.dao.proposal.file;
 
+import com.rechain.dao.platform.domain.fileuse.FileUseRequest;
+import com.rechain.dao.platform.domain.fileuse.FileUseView;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.platform.file.FileReferences;
-import com.rechain.dao.platform.fileuse.FileUseRequest;
-import com.rechain.dao.platform.fileuse.FileUseView;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;

@@ -1,11 +1,11 @@
 package com.rechain.dao.proposal.personaldata;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import com.rechain.dao.platform.personaldata.PageQuery;
-import com.rechain.dao.platform.personaldata.PersonalData;
-import com.rechain.dao.platform.personaldata.PersonalDataDocument;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.personaldata.PageQuery;
+import com.rechain.dao.platform.domain.personaldata.PersonalData;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.ProposalRows;
 import com.rechain.dao.proposal.proposal.api.ProposalView;

@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.personaldata;
 
-import com.rechain.dao.platform.personaldata.PersonalDataRemoval;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataRemoval;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.proposal.draft.DraftService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;

@@ -1,10 +1,10 @@
 package com.rechain.dao.proposal.personaldata;
 
-import com.rechain.dao.platform.personaldata.PageQuery;
-import com.rechain.dao.platform.personaldata.PersonalData;
-import com.rechain.dao.platform.personaldata.PersonalDataDocument;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.personaldata.PageQuery;
+import com.rechain.dao.platform.domain.personaldata.PersonalData;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.sql.ResultSet;

@@ -1,9 +1,9 @@
 package com.rechain.dao.proposal.proposal;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
 import com.rechain.dao.proposal.proposal.words.WordIndex;

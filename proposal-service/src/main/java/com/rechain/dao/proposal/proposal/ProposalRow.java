@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal;
 
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import com.rechain.dao.proposal.proposal.state.ProposalState;

@@ -1,9 +1,9 @@
 package com.rechain.dao.proposal.proposal;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.proposal.action.ActionPlan;
 import com.rechain.dao.proposal.proposal.content.FrozenSettingsConverter;
 import com.rechain.dao.proposal.proposal.content.TextListConverter;

@@ -2,15 +2,15 @@ package com.rechain.dao.proposal.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.memory.MemoryFirst;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.response.ConditionalResponses;
-import com.rechain.dao.platform.response.PreparedResponse;
+import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.api.PageParameters;

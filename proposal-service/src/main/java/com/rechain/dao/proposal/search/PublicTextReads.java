@@ -1,11 +1,11 @@
 package com.rechain.dao.proposal.search;
 
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.replica.Versioned;
-import com.rechain.dao.platform.response.PreparedResponse;
-import com.rechain.dao.platform.response.ResponseCache;
-import com.rechain.dao.platform.response.ResponseCacheFactory;
-import com.rechain.dao.platform.sql.SqlFunction;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
+import com.rechain.dao.platform.cache.response.ResponseCache;
+import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.ProposalRows;

@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.search;
 
-import com.rechain.dao.platform.response.PreparedResponse;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
 
 /** The result of reading a proposal or a list. */
 sealed interface ReadOutcome {

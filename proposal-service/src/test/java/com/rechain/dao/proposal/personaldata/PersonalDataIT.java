@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;

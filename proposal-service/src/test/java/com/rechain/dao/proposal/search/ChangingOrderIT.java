@@ -15,7 +15,7 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.operator;
 
 import com.rechain.dao.platform.http.Caching;
-import com.rechain.dao.platform.paging.PageLimit;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.user.shared.audit.AuditEntry;
 import com.rechain.dao.user.shared.audit.AuditFilter;
 import com.rechain.dao.user.shared.audit.AuditKind;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.operator;
 
-import com.rechain.dao.platform.production.ProductionCheck;
+import com.rechain.dao.platform.runtime.production.ProductionCheck;
 import com.rechain.dao.user.shared.text.Handle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -2,8 +2,8 @@ package com.rechain.dao.user.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.production.ProductionCheck.Finding;
-import com.rechain.dao.platform.production.ProductionCheck.Severity;
+import com.rechain.dao.platform.runtime.production.ProductionCheck.Finding;
+import com.rechain.dao.platform.runtime.production.ProductionCheck.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -2,9 +2,9 @@ package com.rechain.dao.user.support;
 
 import static io.restassured.RestAssured.given;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.link.LinkKind;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.box;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.ballot.Count;

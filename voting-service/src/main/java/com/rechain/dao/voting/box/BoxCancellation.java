@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.box;
 
-import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.sql.Connection;

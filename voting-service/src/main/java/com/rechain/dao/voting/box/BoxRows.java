@@ -2,8 +2,8 @@ package com.rechain.dao.voting.box;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.rules.Rules;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

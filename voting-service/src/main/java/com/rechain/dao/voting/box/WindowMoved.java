@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.box;
 
-import com.rechain.dao.platform.event.outbox.OutboxMessage;
+import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.tally.record.VoteRecord;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.log;
 
-import com.rechain.dao.platform.replica.PrimaryFirstReads;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.sql.SqlFunction;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.log.MerkleProofs;
 import com.rechain.dao.tally.log.Subtrees;

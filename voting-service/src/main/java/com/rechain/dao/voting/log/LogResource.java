@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.log;
 
+import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.response.ConditionalResponses;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.log.Tile;
 import com.rechain.dao.tally.note.SignedReceipt;

@@ -2,7 +2,7 @@ package com.rechain.dao.voting.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rechain.dao.platform.internal.InternalConfig;
+import com.rechain.dao.platform.runtime.InternalConfig;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.Fingerprint;

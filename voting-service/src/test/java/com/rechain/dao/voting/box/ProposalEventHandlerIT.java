@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.event.PoisonEventException;
+import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;

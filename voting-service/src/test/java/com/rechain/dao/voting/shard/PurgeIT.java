@@ -3,10 +3,10 @@ package com.rechain.dao.voting.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.ExpiredRows;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.ShardSlot;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.ShardSlot;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeUserServiceResource;
 import io.quarkus.test.common.ResourceArg;

@@ -1,13 +1,13 @@
 package com.rechain.dao.voting.support;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.test.statement.StatementLog;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.tally.TallyRows;
+import com.rechain.dao.voting.box.ballot.TallyRows;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
 import java.sql.PreparedStatement;

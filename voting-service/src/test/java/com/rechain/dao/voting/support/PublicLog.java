@@ -3,7 +3,7 @@ package com.rechain.dao.voting.support;
 import static io.restassured.RestAssured.given;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.note.Checkpoint;

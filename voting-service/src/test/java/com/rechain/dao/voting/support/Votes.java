@@ -2,13 +2,13 @@ package com.rechain.dao.voting.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.event.EventDispatcher;
+import com.rechain.dao.platform.background.event.EventDispatcher;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.voting.box.BoxState;
-import com.rechain.dao.voting.electorate.Electorate;
-import com.rechain.dao.voting.electorate.ElectorateReads;
-import com.rechain.dao.voting.electorate.freeze.ElectorateFreezer;
-import com.rechain.dao.voting.result.VoteCloser;
+import com.rechain.dao.voting.box.electorate.ElectorateReads;
+import com.rechain.dao.voting.box.electorate.freeze.ElectorateFreezer;
+import com.rechain.dao.voting.box.electorate.store.Electorate;
+import com.rechain.dao.voting.counting.closing.VoteCloser;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

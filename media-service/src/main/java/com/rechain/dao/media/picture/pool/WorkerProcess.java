@@ -1,6 +1,6 @@
 package com.rechain.dao.media.picture.pool;
 
-import com.rechain.dao.media.picture.FileType;
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.PictureOutcome;
 import com.rechain.dao.media.picture.worker.WorkerProtocol;
 import java.io.BufferedInputStream;

@@ -1,9 +1,9 @@
 package com.rechain.dao.media.picture.worker;
 
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.EncodedPicture;
 import com.rechain.dao.media.picture.EncodedPicture.Format;
 import com.rechain.dao.media.picture.EncodedPicture.Variant;
-import com.rechain.dao.media.picture.FileType;
 import com.rechain.dao.media.picture.PictureOutcome;
 import com.rechain.dao.media.picture.PictureRefusal;
 import java.io.DataInput;

@@ -1,8 +1,8 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.feed.NotificationEvent;
-import com.rechain.dao.platform.userservice.Contact;
-import com.rechain.dao.platform.userservice.MailInvitee;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.platform.domain.userservice.Contact;
+import com.rechain.dao.platform.domain.userservice.MailInvitee;
 
 /**
  * News of a vote that can be mailed to an invitee now.

@@ -1,11 +1,11 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.feed.Notification;
-import com.rechain.dao.notification.feed.NotificationEvent;
 import com.rechain.dao.notification.mail.queue.InvitationMailReports;
-import com.rechain.dao.notification.preference.NotificationKind;
-import com.rechain.dao.notification.preference.Timing;
-import com.rechain.dao.platform.userservice.Contact;
+import com.rechain.dao.notification.news.feed.Notification;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.notification.news.preference.Timing;
+import com.rechain.dao.platform.domain.userservice.Contact;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

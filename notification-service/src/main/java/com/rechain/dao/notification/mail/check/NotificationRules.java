@@ -1,13 +1,13 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.client.DiscussionApi.CommentState;
-import com.rechain.dao.notification.directory.KnownProposal;
-import com.rechain.dao.notification.feed.Notification;
-import com.rechain.dao.notification.feed.NotificationEvent;
-import com.rechain.dao.notification.feed.Variant;
-import com.rechain.dao.notification.recipient.MailLink;
-import com.rechain.dao.platform.userservice.AccountStanding;
-import com.rechain.dao.platform.userservice.Contact;
+import com.rechain.dao.notification.facts.client.DiscussionApi.CommentState;
+import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.recipient.MailLink;
+import com.rechain.dao.notification.news.feed.Notification;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.platform.domain.userservice.AccountStanding;
+import com.rechain.dao.platform.domain.userservice.Contact;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

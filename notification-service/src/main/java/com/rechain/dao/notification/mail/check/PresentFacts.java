@@ -1,14 +1,14 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.client.DiscussionApi.CommentState;
-import com.rechain.dao.notification.directory.Delegations.Edge;
-import com.rechain.dao.notification.directory.KnownProposal;
-import com.rechain.dao.notification.feed.Notification;
-import com.rechain.dao.notification.feed.NotificationEvent;
-import com.rechain.dao.notification.preference.ChosenPreferences;
-import com.rechain.dao.notification.recipient.MailLink;
-import com.rechain.dao.platform.userservice.AccountInSpace;
-import com.rechain.dao.platform.userservice.AccountStanding;
+import com.rechain.dao.notification.facts.client.DiscussionApi.CommentState;
+import com.rechain.dao.notification.facts.copy.Delegations.Edge;
+import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.recipient.MailLink;
+import com.rechain.dao.notification.news.feed.Notification;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.preference.ChosenPreferences;
+import com.rechain.dao.platform.domain.userservice.AccountInSpace;
+import com.rechain.dao.platform.domain.userservice.AccountStanding;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;

@@ -1,4 +1,4 @@
 package com.rechain.dao.notification.mail.queue;
 
 /** A mail with the result of trying to send it. */
-public record AttemptedMail(ClaimedMail mail, MailResult result) {}
+public record AttemptedMail(ClaimedMail mail, SendResult result) {}

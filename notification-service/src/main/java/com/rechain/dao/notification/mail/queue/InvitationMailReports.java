@@ -1,12 +1,12 @@
 package com.rechain.dao.notification.mail.queue;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.platform.ready.DueWork;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.userservice.PeopleApi;
-import com.rechain.dao.platform.userservice.PeopleApi.MailReportRequest;
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.domain.userservice.PeopleApi;
+import com.rechain.dao.platform.domain.userservice.PeopleApi.MailReportRequest;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;

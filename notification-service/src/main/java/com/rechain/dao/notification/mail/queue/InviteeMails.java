@@ -1,13 +1,13 @@
 package com.rechain.dao.notification.mail.queue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.rechain.dao.notification.feed.NotificationEvent;
-import com.rechain.dao.notification.feed.Variant;
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.notification.preference.NotificationKind;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.userservice.ElectorateApi.InviteeContact;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.InviteeContact;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.nio.charset.StandardCharsets;

@@ -25,13 +25,13 @@ record MailOutcome(ClaimedMail mail, String name, String remark, @Nullable Insta
     static MailOutcome of(AttemptedMail tried, boolean othersPass, MailConfig config, Instant now) {
         ClaimedMail mail = tried.mail();
         return switch (tried.result()) {
-            case MailResult.Sent _ -> new MailOutcome(mail, "SENT", "", null);
-            case MailResult.Refused(String why) -> ended(mail, "REFUSED", why);
-            case MailResult.Dropped(String why) -> ended(mail, "DROPPED", why);
-            case MailResult.Paused(String why, boolean _) -> retried(mail, "PAUSED", why, now);
-            case MailResult.Postponed(String why) -> retried(mail, "POSTPONED", why, now);
-            case MailResult.Delayed(String why) -> delayed(mail, why, true, config, now);
-            case MailResult.Rejected(String why) -> delayed(mail, why, othersPass, config, now);
+            case SendResult.Sent _ -> new MailOutcome(mail, "SENT", "", null);
+            case SendResult.Refused(String why) -> ended(mail, "REFUSED", why);
+            case SendResult.Dropped(String why) -> ended(mail, "DROPPED", why);
+            case SendResult.Paused(String why, boolean _) -> retried(mail, "PAUSED", why, now);
+            case SendResult.Postponed(String why) -> retried(mail, "POSTPONED", why, now);
+            case SendResult.Delayed(String why) -> delayed(mail, why, true, config, now);
+            case SendResult.Rejected(String why) -> delayed(mail, why, othersPass, config, now);
         };
     }
 

@@ -1,9 +1,9 @@
 package com.rechain.dao.notification.mail.queue;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.platform.sql.ExpiredRows;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -146,7 +146,7 @@ public class MailQueue {
             throws SQLException {
         return tried.stream()
                         .anyMatch(one ->
-                                one.result() instanceof MailResult.Rejected
+                                one.result() instanceof SendResult.Rejected
                                         && now.isAfter(one.mail().giveUpAt()))
                 && rows.sentFreelySince(connection, now.minus(config.giveUpAfter().dividedBy(2)));
     }

@@ -1,8 +1,8 @@
 package com.rechain.dao.notification.mail.queue;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -77,7 +77,7 @@ class MailRateLimit {
     Verdict judge(Connection connection, List<AttemptedMail> tried, Instant now)
             throws SQLException {
         if (!sawPause
-                && tried.stream().noneMatch(one -> one.result() instanceof MailResult.Paused)) {
+                && tried.stream().noneMatch(one -> one.result() instanceof SendResult.Paused)) {
             return new Verdict(tried, 0);
         }
         SendingState before = read(connection, LOCK);
@@ -96,15 +96,15 @@ class MailRateLimit {
 
     /** If the server took another mail since this one paused the queue, the account is in order. */
     private static AttemptedMail blameMail(AttemptedMail tried) {
-        return tried.result() instanceof MailResult.Paused(String why, boolean mayBeThisMail)
+        return tried.result() instanceof SendResult.Paused(String why, boolean mayBeThisMail)
                         && mayBeThisMail
                         && tried.mail().causedPause()
-                ? new AttemptedMail(tried.mail(), new MailResult.Rejected(why))
+                ? new AttemptedMail(tried.mail(), new SendResult.Rejected(why))
                 : tried;
     }
 
-    private static void log(SendingState before, SendingState after, MailResult result) {
-        if (after.failures() > before.failures() && result instanceof MailResult.Paused paused) {
+    private static void log(SendingState before, SendingState after, SendResult result) {
+        if (after.failures() > before.failures() && result instanceof SendResult.Paused paused) {
             LOG.errorf(
                     "All mail is paused; will retry at %s. %s",
                     after.nextAt().truncatedTo(ChronoUnit.SECONDS), paused.why());

@@ -51,7 +51,7 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
     /** After a try. Mails that were under way when the pause began do not change it. */
     SendingState after(AttemptedMail tried, MailConfig config, Instant now) {
         boolean isProbe = tried.mail().id().equals(probe);
-        if (tried.result() instanceof MailResult.Paused paused && (isProbe || !isPaused())) {
+        if (tried.result() instanceof SendResult.Paused paused && (isProbe || !isPaused())) {
             Duration longest = config.longestPause();
             ExponentialBackoff pause =
                     new ExponentialBackoff(
@@ -66,7 +66,7 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
             return this;
         }
         return new SendingState(
-                now, tried.result() instanceof MailResult.Sent ? 0 : failures, null);
+                now, tried.result() instanceof SendResult.Sent ? 0 : failures, null);
     }
 
     private Instant start(Instant now) {

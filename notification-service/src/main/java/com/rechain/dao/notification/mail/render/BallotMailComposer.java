@@ -1,17 +1,17 @@
 package com.rechain.dao.notification.mail.render;
 
-import com.rechain.dao.notification.directory.KnownProposal;
-import com.rechain.dao.notification.directory.Proposals;
-import com.rechain.dao.notification.directory.SpaceName;
-import com.rechain.dao.notification.directory.SpaceTimeZones;
-import com.rechain.dao.notification.directory.Spaces;
+import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.copy.Proposals;
+import com.rechain.dao.notification.facts.copy.SpaceName;
+import com.rechain.dao.notification.facts.copy.SpaceTimeZones;
+import com.rechain.dao.notification.facts.copy.Spaces;
+import com.rechain.dao.notification.facts.recipient.Contacts;
 import com.rechain.dao.notification.mail.check.BatchLookup;
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
-import com.rechain.dao.notification.phrase.Language;
-import com.rechain.dao.notification.phrase.Phrases;
-import com.rechain.dao.notification.recipient.Contacts;
-import com.rechain.dao.platform.userservice.Contact;
+import com.rechain.dao.platform.domain.userservice.Contact;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.List;

@@ -1,14 +1,14 @@
 package com.rechain.dao.notification.mail.render;
 
-import com.rechain.dao.notification.feed.Notification;
 import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.check.InviteeMailCheck;
 import com.rechain.dao.notification.mail.check.InviteeNews;
+import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.InviteeMails;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
 import com.rechain.dao.notification.mail.render.MailContent.Link;
-import com.rechain.dao.notification.phrase.Language;
+import com.rechain.dao.notification.news.feed.Notification;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.List;

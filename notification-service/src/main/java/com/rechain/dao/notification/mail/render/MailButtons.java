@@ -1,15 +1,15 @@
 package com.rechain.dao.notification.mail.render;
 
-import com.rechain.dao.notification.directory.SpaceName;
-import com.rechain.dao.notification.feed.Notification;
-import com.rechain.dao.notification.feed.NotificationEvent;
-import com.rechain.dao.notification.feed.Variant;
+import com.rechain.dao.notification.facts.copy.SpaceName;
+import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.render.MailContent.Link;
-import com.rechain.dao.notification.phrase.Language;
-import com.rechain.dao.notification.phrase.Phrases;
-import com.rechain.dao.notification.preference.NotificationKind;
-import com.rechain.dao.notification.recipient.MailLink;
+import com.rechain.dao.notification.news.feed.Notification;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.mail.render;
 
-import com.rechain.dao.notification.mail.result.ScoreLine;
+import com.rechain.dao.notification.mail.voteresult.ScoreLine;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package com.rechain.dao.notification.mail.render;
 
-import com.rechain.dao.notification.client.VotingServiceApi.ResultResponse;
-import com.rechain.dao.notification.directory.KnownProposal;
-import com.rechain.dao.notification.directory.SpaceName;
-import com.rechain.dao.notification.feed.Notification;
+import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
+import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.copy.SpaceName;
+import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
-import com.rechain.dao.notification.recipient.MailLink;
-import com.rechain.dao.platform.userservice.Contact;
+import com.rechain.dao.notification.news.feed.Notification;
+import com.rechain.dao.platform.domain.userservice.Contact;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package com.rechain.dao.notification.mail.render;
 
-import com.rechain.dao.notification.client.VoteResults;
-import com.rechain.dao.notification.directory.Proposals;
-import com.rechain.dao.notification.directory.SpaceTimeZones;
-import com.rechain.dao.notification.directory.Spaces;
-import com.rechain.dao.notification.feed.Notification;
-import com.rechain.dao.notification.feed.NotificationEvent;
-import com.rechain.dao.notification.feed.Notifications;
+import com.rechain.dao.notification.facts.client.VoteResults;
+import com.rechain.dao.notification.facts.copy.Proposals;
+import com.rechain.dao.notification.facts.copy.SpaceTimeZones;
+import com.rechain.dao.notification.facts.copy.Spaces;
+import com.rechain.dao.notification.facts.recipient.Contacts;
 import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
-import com.rechain.dao.notification.recipient.Contacts;
+import com.rechain.dao.notification.news.feed.Notification;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Notifications;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package com.rechain.dao.notification.mail.render;
 
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Phrases;
+import com.rechain.dao.notification.mail.phrase.Templates;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
-import com.rechain.dao.notification.phrase.Language;
-import com.rechain.dao.notification.phrase.Phrases;
-import com.rechain.dao.notification.phrase.Templates;
 import com.rechain.dao.platform.brand.BrandConfig;
 import com.rechain.dao.platform.brand.BrandName;
 import com.rechain.dao.platform.brand.ButtonColors;

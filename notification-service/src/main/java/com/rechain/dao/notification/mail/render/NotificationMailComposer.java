@@ -1,16 +1,16 @@
 package com.rechain.dao.notification.mail.render;
 
-import com.rechain.dao.notification.feed.Notification;
 import com.rechain.dao.notification.mail.check.NotificationCheck;
 import com.rechain.dao.notification.mail.check.PresentFacts;
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
-import com.rechain.dao.notification.phrase.Language;
-import com.rechain.dao.notification.phrase.Phrases;
-import com.rechain.dao.notification.preference.NotificationKind;
-import com.rechain.dao.notification.unsubscribe.Subscription;
-import com.rechain.dao.notification.unsubscribe.UnsubscribeLinks;
-import com.rechain.dao.platform.userservice.Contact;
+import com.rechain.dao.notification.mail.unsubscribe.Subscription;
+import com.rechain.dao.notification.mail.unsubscribe.UnsubscribeLinks;
+import com.rechain.dao.notification.news.feed.Notification;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.domain.userservice.Contact;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,18 +1,18 @@
 package com.rechain.dao.notification.mail.render;
 
+import com.rechain.dao.notification.facts.recipient.Contacts;
+import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.check.InvitationCheck;
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
-import com.rechain.dao.notification.phrase.Language;
-import com.rechain.dao.notification.phrase.Phrases;
-import com.rechain.dao.notification.preference.NotificationKind;
-import com.rechain.dao.notification.preference.Timing;
-import com.rechain.dao.notification.recipient.Contacts;
-import com.rechain.dao.notification.recipient.MailLink;
-import com.rechain.dao.notification.unsubscribe.Subscription;
-import com.rechain.dao.notification.unsubscribe.UnsubscribeLinks;
-import com.rechain.dao.platform.userservice.MailInvitee;
+import com.rechain.dao.notification.mail.unsubscribe.Subscription;
+import com.rechain.dao.notification.mail.unsubscribe.UnsubscribeLinks;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.notification.news.preference.Timing;
+import com.rechain.dao.platform.domain.userservice.MailInvitee;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.notification.mail.queue.AttemptedMail;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.MailQueue;
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.mail.render.ComposeOutcome;
 import com.rechain.dao.notification.mail.render.MailComposer;
 import com.rechain.dao.notification.mail.render.RenderedMail;
@@ -114,11 +114,11 @@ class MailDispatch {
                 case ComposeOutcome.Ready(RenderedMail rendered) ->
                         send(mail, rendered, pausesBefore);
                 case ComposeOutcome.Useless(String why) ->
-                        new AttemptedMail(mail, new MailResult.Dropped(why));
+                        new AttemptedMail(mail, new SendResult.Dropped(why));
             };
         } catch (RuntimeException e) {
             LOG.debugf(e, "Failed to write mail %s", mail.id());
-            return new AttemptedMail(mail, new MailResult.Delayed("Failed to write it: " + e));
+            return new AttemptedMail(mail, new SendResult.Delayed("Failed to write it: " + e));
         }
     }
 
@@ -126,11 +126,11 @@ class MailDispatch {
         SendAttempt attempt = new SendAttempt(mail, queue, connections);
         attempt.acquireConnection();
         try {
-            MailResult result =
+            SendResult result =
                     pauses.get() == pausesBefore
                             ? sender.send(mail.id(), rendered, attempt)
-                            : new MailResult.Postponed("All mail is paused");
-            if (result instanceof MailResult.Paused) {
+                            : new SendResult.Postponed("All mail is paused");
+            if (result instanceof SendResult.Paused) {
                 pauses.incrementAndGet();
             }
             return new AttemptedMail(attempt.mail(), result);
@@ -155,13 +155,13 @@ class MailDispatch {
         for (AttemptedMail one : tried) {
             String why =
                     switch (one.result()) {
-                        case MailResult.Delayed delayed -> delayed.why();
-                        case MailResult.Rejected rejected -> rejected.why();
-                        case MailResult.Sent _,
-                                MailResult.Paused _,
-                                MailResult.Postponed _,
-                                MailResult.Refused _,
-                                MailResult.Dropped _ ->
+                        case SendResult.Delayed delayed -> delayed.why();
+                        case SendResult.Rejected rejected -> rejected.why();
+                        case SendResult.Sent _,
+                                SendResult.Paused _,
+                                SendResult.Postponed _,
+                                SendResult.Refused _,
+                                SendResult.Dropped _ ->
                                 null;
                     };
             if (why != null) {

@@ -4,11 +4,11 @@ import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.notification.mail.queue.AttemptedMail;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.MailQueue;
-import com.rechain.dao.notification.mail.queue.MailResult;
 import com.rechain.dao.notification.mail.queue.NotificationMails;
-import com.rechain.dao.platform.failure.RetryLog;
-import com.rechain.dao.platform.ready.DueWork;
-import com.rechain.dao.platform.replica.monitor.ReplicaPace;
+import com.rechain.dao.notification.mail.queue.SendResult;
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
+import com.rechain.dao.platform.storage.replica.monitor.ReplicaPace;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
@@ -80,7 +80,7 @@ public class MailScheduler {
                     mails.stream()
                             .map(mail ->
                                     new AttemptedMail(
-                                            mail, new MailResult.Dropped("Mail is turned off")))
+                                            mail, new SendResult.Dropped("Mail is turned off")))
                             .toList());
             mails = claim(config.batch());
         }

@@ -1,7 +1,7 @@
 package com.rechain.dao.notification.mail.smtp;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.platform.brand.BrandConfig;
 import com.rechain.dao.platform.brand.BrandName;
@@ -26,13 +26,13 @@ public class MailSender {
     }
 
     /** Sends {@code rendered}. Blocks until the server has accepted it, or the try has failed. */
-    public MailResult send(UUID mailId, RenderedMail rendered, SendListener listener) {
+    public SendResult send(UUID mailId, RenderedMail rendered, SendListener listener) {
         if (from.isEmpty()) {
-            return new MailResult.Paused("dao.mail.from (DAO_MAIL_FROM) is not an address", false);
+            return new SendResult.Paused("dao.mail.from (DAO_MAIL_FROM) is not an address", false);
         }
         Optional<MailAddress> to = MailAddress.parse(rendered.address());
         if (to.isEmpty()) {
-            return new MailResult.Refused("The address is not valid");
+            return new SendResult.Refused("The address is not valid");
         }
         String field = FromHeader.of(from.get().text(), name, rendered.senderPrefix());
         return client.send(

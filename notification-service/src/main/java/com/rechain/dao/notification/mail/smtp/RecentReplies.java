@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.mail.smtp;
 
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.mail.smtp.SmtpFailure.Step;
 import java.util.HashSet;
 import java.util.Optional;
@@ -23,17 +23,17 @@ final class RecentReplies {
         return Optional.ofNullable(lastAccepted);
     }
 
-    synchronized MailResult accepted(MailAddress to) {
+    synchronized SendResult accepted(MailAddress to) {
         rejected.clear();
         if (!to.needsUtf8()) {
             lastAccepted = to;
         }
-        return new MailResult.Sent();
+        return new SendResult.Sent();
     }
 
-    synchronized MailResult failed(MailAddress to, SmtpFailure failure) {
-        MailResult result = failure.result();
-        if (failure.onlyThisRecipient() || !(result instanceof MailResult.Rejected(String why))) {
+    synchronized SendResult failed(MailAddress to, SmtpFailure failure) {
+        SendResult result = failure.result();
+        if (failure.onlyThisRecipient() || !(result instanceof SendResult.Rejected(String why))) {
             return result;
         }
         if (!failure.kind().equals(kind)) {
@@ -46,7 +46,7 @@ final class RecentReplies {
         boolean goodOneToo = failure.step() == Step.RECIPIENT && lastAccepted != null;
         return rejected.size() < SEVERAL
                 ? result
-                : new MailResult.Paused(
+                : new SendResult.Paused(
                         "Several recipients in a row were rejected alike. " + why, !goodOneToo);
     }
 }

@@ -1,7 +1,7 @@
 package com.rechain.dao.notification.mail.smtp;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import jakarta.mail.Session;
@@ -43,7 +43,7 @@ class SmtpClient implements AutoCloseable {
         timer.scheduleWithFixedDelay(() -> closeIdle(MAX_IDLE), 1, 1, TimeUnit.SECONDS);
     }
 
-    MailResult send(MimeMail mail, SendListener listener) {
+    SendResult send(MimeMail mail, SendListener listener) {
         Idle idle = newestFirst.pollFirst();
         boolean mayBeStale = idle != null || tokens.hasOne();
         Optional<SmtpFailure> failure =
@@ -55,7 +55,7 @@ class SmtpClient implements AutoCloseable {
             failure = sendOver(newConnection(), mail, listener);
         }
         // A limit may have ended just between this recipient and the good one.
-        if (failure.filter(one -> one.result() instanceof MailResult.Refused).isPresent()) {
+        if (failure.filter(one -> one.result() instanceof SendResult.Refused).isPresent()) {
             failure = sendOver(newConnection(), mail, listener);
         }
         return failure.map(one -> replies.failed(mail.to(), one))

@@ -3,7 +3,7 @@ package com.rechain.dao.notification.mail.smtp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.mail.smtp.SmtpFailure.Step;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -88,7 +88,7 @@ final class SmtpConnection extends SMTPTransport {
         boolean replied = refusal != null;
         String text = tokens.withoutSecrets(refusal != null ? refusal : causeOf(cause));
         SmtpFailure failure = new SmtpFailure(step, replied, text, false);
-        return step == Step.RECIPIENT && failure.result() instanceof MailResult.Rejected
+        return step == Step.RECIPIENT && failure.result() instanceof SendResult.Rejected
                 ? new SmtpFailure(step, replied, text, cannotSpell(to) || wouldAccept(good))
                 : failure;
     }

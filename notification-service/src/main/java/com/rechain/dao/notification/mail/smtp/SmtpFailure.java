@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.mail.smtp;
 
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import java.util.regex.Pattern;
 
 /**
@@ -88,21 +88,21 @@ record SmtpFailure(Step step, boolean replied, String text, boolean onlyThisReci
      * A problem of the account concerns all mail. Words alone make no refusal final, because some
      * providers answer a limit as they answer an unknown recipient.
      */
-    MailResult result() {
+    SendResult result() {
         String reply = ADDRESS.matcher(text.strip().replaceAll("\\s+", " ")).replaceAll("…");
         String why = step.summary + ": " + reply;
         if (isBeforeRecipient() || says(LIMIT, reply)) {
-            return new MailResult.Paused(why, false);
+            return new SendResult.Paused(why, false);
         }
         if (says(ACCOUNT, reply)) {
-            return new MailResult.Paused(why, true);
+            return new SendResult.Paused(why, true);
         }
         if (!replied) {
-            return new MailResult.Delayed(why);
+            return new SendResult.Delayed(why);
         }
         return onlyThisRecipient && says(NO_SUCH_MAILBOX, reply) && !says(MAY_PASS, reply)
-                ? new MailResult.Refused(why)
-                : new MailResult.Rejected(why);
+                ? new SendResult.Refused(why)
+                : new SendResult.Rejected(why);
     }
 
     private boolean says(Pattern words, String reply) {

@@ -2,10 +2,10 @@ package com.rechain.dao.notification.webhook.delivery;
 
 import com.rechain.dao.notification.webhook.WebhookAccess;
 import com.rechain.dao.notification.webhook.Webhooks;
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;

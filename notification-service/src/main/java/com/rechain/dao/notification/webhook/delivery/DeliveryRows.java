@@ -1,9 +1,9 @@
 package com.rechain.dao.notification.webhook.delivery;
 
 import com.rechain.dao.notification.webhook.delivery.DeliveryView.AttemptView;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.webhook.WebhookResult;
+import com.rechain.dao.platform.background.webhook.WebhookResult;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,12 +1,12 @@
 package com.rechain.dao.notification.webhook.delivery;
 
 import com.rechain.dao.notification.webhook.WebhookConfig;
-import com.rechain.dao.platform.ready.DueWork;
-import com.rechain.dao.platform.webhook.AddressGuard;
-import com.rechain.dao.platform.webhook.WebhookClient;
-import com.rechain.dao.platform.webhook.WebhookKeys;
-import com.rechain.dao.platform.webhook.WebhookRequest;
-import com.rechain.dao.platform.webhook.WebhookResult;
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.background.webhook.AddressGuard;
+import com.rechain.dao.platform.background.webhook.WebhookClient;
+import com.rechain.dao.platform.background.webhook.WebhookKeys;
+import com.rechain.dao.platform.background.webhook.WebhookRequest;
+import com.rechain.dao.platform.background.webhook.WebhookResult;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.vertx.core.Vertx;

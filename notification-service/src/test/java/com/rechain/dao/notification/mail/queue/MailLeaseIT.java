@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.notification.support.FakePlatformResource;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.mailer.MockMailbox;
@@ -53,7 +53,7 @@ class MailLeaseIT {
         await().atMost(LIMIT).until(() -> state().equals("SENT"));
         // The first instance comes back.
         queue.recordResults(
-                List.of(new AttemptedMail(claimedUntil(lease), new MailResult.Delayed(""))));
+                List.of(new AttemptedMail(claimedUntil(lease), new SendResult.Delayed(""))));
 
         assertThat(state()).isEqualTo("SENT");
         assertThat(mailbox.getMailsSentTo(address)).hasSize(1);

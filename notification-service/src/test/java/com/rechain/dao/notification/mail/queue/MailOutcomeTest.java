@@ -19,17 +19,17 @@ class MailOutcomeTest {
 
     @Test
     void whatWasSentOrRefusedIsNotTriedAgain() {
-        assertThat(outcome(new MailResult.Sent(), Duration.ofDays(1)))
+        assertThat(outcome(new SendResult.Sent(), Duration.ofDays(1)))
                 .extracting(MailOutcome::name, MailOutcome::remark, MailOutcome::nextTry)
                 .containsExactly("SENT", "", null);
-        assertThat(outcome(new MailResult.Refused("No such mailbox"), Duration.ofDays(1)))
+        assertThat(outcome(new SendResult.Refused("No such mailbox"), Duration.ofDays(1)))
                 .extracting(MailOutcome::name, MailOutcome::remark, MailOutcome::nextTry)
                 .containsExactly("REFUSED", "No such mailbox", null);
     }
 
     @Test
     void aFailureIsTriedAgainUntilTheMailIsGivenUp() {
-        MailResult failure = new MailResult.Delayed("x".repeat(400));
+        SendResult failure = new SendResult.Delayed("x".repeat(400));
 
         MailOutcome again = outcome(failure, config.firstPause());
         MailOutcome never = outcome(failure, config.firstPause().minusMillis(1));
@@ -43,19 +43,19 @@ class MailOutcomeTest {
 
     @Test
     void theTimeInAPausedQueueDoesNotCountTowardsGivingUp() {
-        MailResult failure = new MailResult.Delayed("Mailbox full");
+        SendResult failure = new SendResult.Delayed("Mailbox full");
         Instant past = NOW.minus(Duration.ofDays(3));
 
         // The pauses after 53 tries come to less than two days.
         assertThat(outcome(failure, 53, past, null).name()).isEqualTo("DELAYED");
         assertThat(outcome(failure, 54, past, null).name()).isEqualTo("GIVEN_UP");
-        assertThat(outcome(new MailResult.Paused("535", false), 54, past, null).nextTry())
+        assertThat(outcome(new SendResult.Paused("535", false), 54, past, null).nextTry())
                 .isEqualTo(NOW);
     }
 
     @Test
     void aRejectedMailIsGivenUpOnlyIfOthersPass() {
-        MailResult rejected = new MailResult.Rejected("550 No");
+        SendResult rejected = new SendResult.Rejected("550 No");
 
         MailOutcome kept = outcome(rejected, 1_000, NOW.minus(Duration.ofDays(40)), null);
 
@@ -68,25 +68,25 @@ class MailOutcomeTest {
 
     @Test
     void invitersAreToldOfFailuresButNotOfAShortDelay() {
-        MailResult failure = new MailResult.Delayed("No connection");
+        SendResult failure = new SendResult.Delayed("No connection");
         Duration day = Duration.ofDays(1);
 
         assertThat(InvitationMailReports.state(outcome(failure, Duration.ZERO), true))
                 .contains("GIVEN_UP");
-        assertThat(InvitationMailReports.state(outcome(new MailResult.Dropped("Off"), day), false))
+        assertThat(InvitationMailReports.state(outcome(new SendResult.Dropped("Off"), day), false))
                 .contains("TURNED_OFF");
         assertThat(InvitationMailReports.state(outcome(failure, day), true)).isEmpty();
-        assertThat(InvitationMailReports.state(outcome(new MailResult.Sent(), day), true))
+        assertThat(InvitationMailReports.state(outcome(new SendResult.Sent(), day), true))
                 .isEmpty();
     }
 
     /** After the first try of a mail whose link is valid for this long. */
-    private MailOutcome outcome(MailResult result, Duration left) {
+    private MailOutcome outcome(SendResult result, Duration left) {
         return outcome(result, 1, NOW.plus(left), NOW.plus(left));
     }
 
     private MailOutcome outcome(
-            MailResult result, int tries, Instant giveUpAt, @Nullable Instant expiresAt) {
+            SendResult result, int tries, Instant giveUpAt, @Nullable Instant expiresAt) {
         ClaimedMail mail =
                 new ClaimedMail(
                         Ids.next(),

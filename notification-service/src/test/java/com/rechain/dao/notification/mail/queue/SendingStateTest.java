@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SendingStateTest {
     private static final Instant NOW = Instant.parse("2026-05-10T12:00:00Z");
     private static final SendingState IDLE = new SendingState(Instant.EPOCH, 0, null);
-    private static final MailResult PAUSED = new MailResult.Paused("535", false);
+    private static final SendResult PAUSED = new SendResult.Paused("535", false);
 
     private final MailConfig config = TestSettings.of(MailConfig.class, Map.of());
     private final ClaimedMail first = mail();
@@ -53,7 +53,7 @@ class SendingStateTest {
     void aPauseDoesNotGrowWhileEachNewMailMayBeTheCause() {
         SendingState probing = new SendingState(NOW, 50, first.id());
 
-        assertThat(after(probing, first, new MailResult.Paused("554", true)))
+        assertThat(after(probing, first, new SendResult.Paused("554", true)))
                 .isEqualTo(new SendingState(NOW.plusSeconds(30), 51, null));
     }
 
@@ -62,13 +62,13 @@ class SendingStateTest {
         SendingState probing = after(IDLE, first, PAUSED).probing(first);
 
         assertThat(after(probing, second, PAUSED)).isEqualTo(probing);
-        assertThat(after(probing, second, new MailResult.Sent())).isEqualTo(probing);
-        assertThat(after(probing, first, new MailResult.Dropped("Not needed")))
+        assertThat(after(probing, second, new SendResult.Sent())).isEqualTo(probing);
+        assertThat(after(probing, first, new SendResult.Dropped("Not needed")))
                 .isEqualTo(new SendingState(NOW, 1, null));
-        assertThat(after(probing, first, new MailResult.Sent()).isPaused()).isFalse();
+        assertThat(after(probing, first, new SendResult.Sent()).isPaused()).isFalse();
     }
 
-    private SendingState after(SendingState state, ClaimedMail mail, MailResult result) {
+    private SendingState after(SendingState state, ClaimedMail mail, SendResult result) {
         return state.after(new AttemptedMail(mail, result), config, NOW);
     }
 

@@ -2,8 +2,8 @@ package com.rechain.dao.notification.mail.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.notification.phrase.Language;
-import com.rechain.dao.notification.phrase.Phrases;
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Phrases;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

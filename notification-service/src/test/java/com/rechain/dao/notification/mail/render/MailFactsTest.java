@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.userservice.Contact;
+import com.rechain.dao.platform.domain.userservice.Contact;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

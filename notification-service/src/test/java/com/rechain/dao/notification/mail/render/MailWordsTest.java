@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.notification.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Language;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

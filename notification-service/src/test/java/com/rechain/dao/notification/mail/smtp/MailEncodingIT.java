@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.smtp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.notification.support.SmtpServer;
 import jakarta.mail.Multipart;
@@ -61,7 +61,7 @@ class MailEncodingIT {
     @ValueSource(strings = {"nobody", "büro@dao.example"})
     void aSenderThatCannotBeUsedPausesAllMail(String from) {
         try (TestSender other = new TestSender(server.port(), "from", from)) {
-            assertThat(other.sendTo(ADA)).isInstanceOf(MailResult.Paused.class);
+            assertThat(other.sendTo(ADA)).isInstanceOf(SendResult.Paused.class);
         }
     }
 

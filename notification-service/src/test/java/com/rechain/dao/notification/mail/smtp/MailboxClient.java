@@ -1,7 +1,7 @@
 package com.rechain.dao.notification.mail.smtp;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.mail.render.RenderedMail;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.Mailer;
@@ -28,7 +28,7 @@ class MailboxClient extends SmtpClient {
     }
 
     @Override
-    MailResult send(MimeMail mail, SendListener listener) {
+    SendResult send(MimeMail mail, SendListener listener) {
         if (!inMemory) {
             return super.send(mail, listener);
         }
@@ -42,6 +42,6 @@ class MailboxClient extends SmtpClient {
         synchronized (this) {
             mailbox.send(copy);
         }
-        return new MailResult.Sent();
+        return new SendResult.Sent();
     }
 }

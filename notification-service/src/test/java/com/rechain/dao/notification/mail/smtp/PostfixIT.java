@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.notification.support.SmtpServer;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mail to a real Postfix that demands TLS, a full name in EHLO and a known sender. */
 class PostfixIT {
-    private static final MailResult SENT = new MailResult.Sent();
+    private static final SendResult SENT = new SendResult.Sent();
     private static @Nullable Postfix started;
 
     private @Nullable SSLContext usualTrust;

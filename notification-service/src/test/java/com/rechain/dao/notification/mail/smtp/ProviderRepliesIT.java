@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.smtp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.support.SmtpServer;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the replies and the silences of SMTP servers mean for a mail. */
 class ProviderRepliesIT {
     private static final String ADA = "ada@example.org";
-    private static final MailResult SENT = new MailResult.Sent();
+    private static final SendResult SENT = new SendResult.Sent();
 
     @AutoClose private final SmtpServer server = new SmtpServer();
     @AutoClose private final TestSender sender = new TestSender(server.port());
@@ -85,7 +85,7 @@ class ProviderRepliesIT {
         try (TestSender user = signingIn()) {
             assertThat(user.sendTo(ADA))
                     .isEqualTo(
-                            new MailResult.Paused(
+                            new SendResult.Paused(
                                     "Failed to connect or sign in to the SMTP server: 535 5.7.8 Bad credentials",
                                     false));
         }
@@ -172,7 +172,7 @@ class ProviderRepliesIT {
     void aMailWhoseLeaseIsLostIsNotFinished() {
         sender.loseLease();
 
-        assertThat(sender.sendTo(ADA)).isInstanceOf(MailResult.Delayed.class);
+        assertThat(sender.sendTo(ADA)).isInstanceOf(SendResult.Delayed.class);
         assertThat(server.commands(SmtpServer.END)).isEmpty();
     }
 

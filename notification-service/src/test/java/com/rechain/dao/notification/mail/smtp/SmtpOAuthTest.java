@@ -3,7 +3,7 @@ package com.rechain.dao.notification.mail.smtp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.support.SmtpServer;
 import com.rechain.dao.test.fake.TestSettings;
 import com.sun.net.httpserver.HttpServer;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Signing in with XOAUTH2, at doubles of a provider's two servers. */
 class SmtpOAuthTest {
     private static final String ADA = "ada@example.org";
-    private static final MailResult SENT = new MailResult.Sent();
+    private static final SendResult SENT = new SendResult.Sent();
 
     @AutoClose private final SmtpServer smtp = new SmtpServer();
     private Instant now = Instant.parse("2026-05-10T12:00:00Z");
@@ -181,8 +181,8 @@ class SmtpOAuthTest {
         return "AUTH XOAUTH2 " + Base64.getEncoder().encodeToString(proof.getBytes(UTF_8));
     }
 
-    private static MailResult paused(String why) {
-        return new MailResult.Paused(
+    private static SendResult paused(String why) {
+        return new SendResult.Paused(
                 "Failed to connect or sign in to the SMTP server: " + why, false);
     }
 

@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.smtp;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.notification.mail.queue.MailResult;
+import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.platform.brand.BrandConfig;
 import com.rechain.dao.test.fake.TestSettings;
@@ -45,11 +45,11 @@ final class TestSender implements SendListener, AutoCloseable {
                 new MailSender(client, config, TestSettings.of(BrandConfig.class, Map.of()), clock);
     }
 
-    MailResult sendTo(String address) {
+    SendResult sendTo(String address) {
         return send(new RenderedMail(address, "", "Hello", "Text", "<p>Text</p>", null));
     }
 
-    MailResult send(RenderedMail rendered) {
+    SendResult send(RenderedMail rendered) {
         return sender.send(UUID.randomUUID(), rendered, this);
     }
 

@@ -3,7 +3,7 @@ package com.rechain.dao.perf.fault.agent;
 /** A fault in the code of a service, and the method that gets it. */
 public enum CodeFault {
     /** For every list of ballots, one more statement for each of twenty rows. */
-    N_PLUS_ONE("com/rechain/dao/voting/ballot/BallotReads", "rows", "nPlusOne"),
+    N_PLUS_ONE("com/rechain/dao/voting/casting/stored/BallotReads", "rows", "nPlusOne"),
     /** For every proposal that is read, some milliseconds of useless CPU work. */
     CPU_BURN("com/rechain/dao/proposal/search/ProposalReadResource", "get", "burn"),
     /** For every proposal that is read, megabytes of garbage. */

@@ -34,7 +34,7 @@ public final class VitessBacking implements BackingServices {
     private static final String SINGLE =
             "SET SESSION innodb_lock_wait_timeout = 2, transaction_mode = 'single'";
     private static final String HOOKS =
-            "com.rechain.dao.platform.measure.QueryTimes," + StatementLog.class.getName();
+            "com.rechain.dao.platform.runtime.measure.QueryTimes," + StatementLog.class.getName();
 
     private final VitessAddress vtgate;
     private final EmbeddedBacking others;

@@ -1,8 +1,5 @@
 package com.rechain.dao.platform.cache;
 
-import com.rechain.dao.platform.announce.AnnouncementLease;
-import com.rechain.dao.platform.announce.AnnouncementListener;
-import com.rechain.dao.platform.announce.Announcements;
 import com.rechain.dao.platform.cache.local.TagInvalidationTimes;
 import com.rechain.dao.platform.cache.redis.InvalidationCommand;
 import com.rechain.dao.platform.cache.redis.InvalidationMessage;
@@ -11,6 +8,9 @@ import com.rechain.dao.platform.cache.redis.RedisStore;
 import com.rechain.dao.platform.cache.redis.SharedTier;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Tags;
+import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.storage.announce.AnnouncementListener;
+import com.rechain.dao.platform.storage.announce.Announcements;
 import com.rechain.dao.platform.time.Micros;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

@@ -1,7 +1,7 @@
 package com.rechain.dao.platform.cache;
 
-import com.rechain.dao.platform.clock.PrimaryTime;
-import com.rechain.dao.platform.sql.AfterCommit;
+import com.rechain.dao.platform.storage.clock.PrimaryTime;
+import com.rechain.dao.platform.storage.sql.AfterCommit;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Collection;
 

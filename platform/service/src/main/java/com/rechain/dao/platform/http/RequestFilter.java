@@ -1,8 +1,8 @@
 package com.rechain.dao.platform.http;
 
-import com.rechain.dao.platform.ready.Activity;
 import com.rechain.dao.platform.request.RequestIds;
 import com.rechain.dao.platform.request.TraceContext;
+import com.rechain.dao.platform.runtime.Activity;
 import com.rechain.dao.platform.telemetry.TraceStep;
 import com.rechain.dao.platform.telemetry.Tracing;
 import io.opentelemetry.api.trace.SpanKind;

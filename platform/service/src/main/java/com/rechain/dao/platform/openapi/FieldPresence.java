@@ -1,7 +1,7 @@
 package com.rechain.dao.platform.openapi;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.userservice.UserServiceClient;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.rechain.dao.platform.openapi;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.ProblemType;
-import com.rechain.dao.platform.space.SpaceRole;
 import java.util.List;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.models.OpenAPI;

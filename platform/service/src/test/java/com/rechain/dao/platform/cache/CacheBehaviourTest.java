@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.rechain.dao.platform.cache.local.TagInvalidationTimes;
 import com.rechain.dao.platform.cache.spec.BatchLoader;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
-import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.Versioned;
 import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.cache.CachedThing.Caches;
 import com.rechain.dao.platform.cache.redis.RedisStore;
-import com.rechain.dao.platform.redis.BestEffortRedis;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.redis.datasource.ReactiveRedisDataSource;

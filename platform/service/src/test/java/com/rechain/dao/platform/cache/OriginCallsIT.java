@@ -3,7 +3,7 @@ package com.rechain.dao.platform.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.platform.redis.BestEffortRedis;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;

@@ -7,7 +7,7 @@ import com.rechain.dao.devstack.backing.RedisCluster;
 import com.rechain.dao.platform.cache.local.CacheStatistics;
 import com.rechain.dao.platform.cache.redis.RedisKeys;
 import com.rechain.dao.platform.cache.redis.SharedHotKeys;
-import com.rechain.dao.platform.redis.BestEffortRedis;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.backing.embedded.RedisClusterResource;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.RedisSentinels;
-import com.rechain.dao.platform.redis.BestEffortRedis;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.backing.embedded.RedisSentinelsResource;

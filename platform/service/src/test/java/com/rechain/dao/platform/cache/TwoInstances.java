@@ -3,12 +3,12 @@ package com.rechain.dao.platform.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.platform.announce.Announcements;
 import com.rechain.dao.platform.cache.redis.RedisStore;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Codec;
-import com.rechain.dao.platform.redis.BestEffortRedis;
-import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.storage.announce.Announcements;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
+import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.time.Micros;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;

@@ -1,9 +1,9 @@
 package com.rechain.dao.platform.trial;
 
-import com.rechain.dao.platform.event.Event;
-import com.rechain.dao.platform.event.EventHandler;
-import com.rechain.dao.platform.event.EventPayloads;
-import com.rechain.dao.platform.event.PoisonEventException;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package com.rechain.dao.platform.trial;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.CurrentTrace;
-import com.rechain.dao.platform.internal.InternalOnly;
-import com.rechain.dao.platform.paging.PageLimit;
-import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.request.TraceContext;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;

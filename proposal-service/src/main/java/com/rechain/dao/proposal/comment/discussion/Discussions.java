@@ -1,10 +1,10 @@
 package com.rechain.dao.proposal.comment.discussion;
 
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.replica.PrimaryFirstReads;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.comment.discussion.ModerationLog.Subject;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,12 +1,12 @@
 package com.rechain.dao.proposal.comment.editing;
 
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.outbox.Outbox;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.proposal.comment.CommentOutcome;
 import com.rechain.dao.proposal.comment.CommentReads;
 import com.rechain.dao.proposal.comment.CommentRows;

@@ -1,11 +1,11 @@
 package com.rechain.dao.proposal.comment.moderation;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.proposal.comment.CommentResponses;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;

@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.comment.moderation;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.comment.moderation;
 
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.proposal.comment.CommentReads;
 import com.rechain.dao.proposal.comment.CommentRows;
 import com.rechain.dao.proposal.comment.StoredComment;

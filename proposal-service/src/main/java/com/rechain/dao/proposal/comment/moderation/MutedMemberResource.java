@@ -1,12 +1,12 @@
 package com.rechain.dao.proposal.comment.moderation;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.space.Membership;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.userservice.UserServiceClient;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.comment.discussion.MutedMemberView;
 import com.rechain.dao.proposal.comment.discussion.MutedMembers;

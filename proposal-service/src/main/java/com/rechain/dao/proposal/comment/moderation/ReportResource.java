@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.comment.moderation;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.proposal.proposal.api.PageParameters;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;

@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.comment.state;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.comment.Mentions;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;

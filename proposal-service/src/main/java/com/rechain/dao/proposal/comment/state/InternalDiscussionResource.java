@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.comment.state;
 
-import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.proposal.comment.state.DiscussionStates.CommentState;
 import com.rechain.dao.proposal.comment.state.DiscussionStates.Mute;
 import io.smallrye.common.annotation.RunOnVirtualThread;

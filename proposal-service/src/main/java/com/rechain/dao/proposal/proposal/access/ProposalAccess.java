@@ -1,9 +1,9 @@
 package com.rechain.dao.proposal.proposal.access;
 
-import com.rechain.dao.platform.member.Memberships;
-import com.rechain.dao.platform.space.Membership;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.userservice.UserServiceClient;
+import com.rechain.dao.platform.domain.member.Memberships;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.ProposalRows;
 import com.rechain.dao.proposal.space.DirectoryLookup;

@@ -2,7 +2,7 @@ package com.rechain.dao.proposal.proposal.action;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import java.util.Map;
 import java.util.UUID;
 

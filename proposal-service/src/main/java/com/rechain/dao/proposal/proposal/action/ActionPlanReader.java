@@ -2,8 +2,8 @@ package com.rechain.dao.proposal.proposal.action;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.FieldError;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.tally.json.UnicodeText;
 import java.util.ArrayList;
 import java.util.List;

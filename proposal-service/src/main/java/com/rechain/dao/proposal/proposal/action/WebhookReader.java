@@ -2,7 +2,7 @@ package com.rechain.dao.proposal.proposal.action;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.platform.webhook.WebhookUrl;
+import com.rechain.dao.platform.background.webhook.WebhookUrl;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.proposal.api;
 
+import com.rechain.dao.platform.cache.response.Encoding;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.response.Encoding;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

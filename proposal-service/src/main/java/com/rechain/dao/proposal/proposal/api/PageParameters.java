@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.api;
 
-import com.rechain.dao.platform.paging.PageLimit;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;

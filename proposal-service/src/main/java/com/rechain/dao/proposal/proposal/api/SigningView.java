@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.api;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.SigningAndExecution;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

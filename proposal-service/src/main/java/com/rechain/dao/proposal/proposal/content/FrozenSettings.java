@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.proposal.content;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.space.SpaceSettings;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceSettings;
 import com.rechain.dao.proposal.proposal.state.Timelock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.proposal.content;
 
-import com.rechain.dao.platform.json.TimeText;
 import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.runtime.json.TimeText;
 import com.rechain.dao.proposal.ProposalConfig;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package com.rechain.dao.proposal.proposal.draft;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.proposal.proposal.content.ProposalContent;
 import com.rechain.dao.proposal.proposal.schema.ActionSchema;
 import com.rechain.dao.proposal.proposal.schema.RulesSchema;

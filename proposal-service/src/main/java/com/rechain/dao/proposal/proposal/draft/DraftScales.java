@@ -1,14 +1,14 @@
 package com.rechain.dao.proposal.proposal.draft;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.space.SpaceLookup;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.space.SpaceLookup;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.userservice.UserServiceClient;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
 import com.rechain.dao.proposal.proposal.ProposalRow;

@@ -1,10 +1,10 @@
 package com.rechain.dao.proposal.proposal.execution;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.proposal.execution;
 
-import com.rechain.dao.platform.failure.RetryLog;
-import com.rechain.dao.platform.ready.DueWork;
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
 import com.rechain.dao.proposal.proposal.execution.ExecutionService.Claim;
 import com.rechain.dao.proposal.proposal.execution.ExecutionService.DueProposals;

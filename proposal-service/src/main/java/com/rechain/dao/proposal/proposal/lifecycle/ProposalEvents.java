@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.proposal.lifecycle;
 
-import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;

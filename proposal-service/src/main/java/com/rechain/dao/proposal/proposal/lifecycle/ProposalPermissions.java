@@ -1,14 +1,14 @@
 package com.rechain.dao.proposal.proposal.lifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.space.PublishingFacts;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceSettings;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.space.Membership;
-import com.rechain.dao.platform.space.PublishingFacts;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.space.SpaceSettings;
-import com.rechain.dao.platform.userservice.UserServiceClient;
-import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.proposal.publication;
 
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;

@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.publication;
 
-import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.proposal.proposal.publication.PublicationService.Heading;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Size;

@@ -1,9 +1,9 @@
 package com.rechain.dao.proposal.proposal.publication;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.proposal.action.ActionPlan;
 import com.rechain.dao.proposal.proposal.content.RunoffRules;
 import com.rechain.dao.proposal.proposal.content.WeightAmounts;

@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.schema;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.action.ActionKind;
 import java.util.Map;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.proposal.sorting;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.ExpiredRows;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;

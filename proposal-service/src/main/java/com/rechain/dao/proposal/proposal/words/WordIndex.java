@@ -1,9 +1,9 @@
 package com.rechain.dao.proposal.proposal.words;
 
+import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.file.FileReferences;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.ready.DueWork;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Sql;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.search.query;
 
-import com.rechain.dao.platform.paging.Cursor;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
+import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.response.PreparedResponse;
 import com.rechain.dao.proposal.proposal.api.PageParameters;
 import java.time.Instant;
 import java.util.UUID;

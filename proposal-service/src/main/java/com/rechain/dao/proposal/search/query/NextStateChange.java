@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.search.query;
 
-import com.rechain.dao.platform.response.PreparedResponse;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.search.query;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.proposal.state.StatePredicate;
 import java.sql.Connection;

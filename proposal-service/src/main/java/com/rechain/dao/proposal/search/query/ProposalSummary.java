@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.search.query;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.rechain.dao.platform.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.proposal.proposal.ProposalRows;
 import com.rechain.dao.proposal.proposal.content.TextListConverter;
 import com.rechain.dao.proposal.proposal.state.ProposalState;

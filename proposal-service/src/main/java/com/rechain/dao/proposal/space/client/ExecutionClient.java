@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.space.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.platform.userservice.SpacesApi;
+import com.rechain.dao.platform.domain.userservice.SpacesApi;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;

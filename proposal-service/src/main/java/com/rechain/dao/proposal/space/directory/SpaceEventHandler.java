@@ -1,9 +1,9 @@
 package com.rechain.dao.proposal.space.directory;
 
-import com.rechain.dao.platform.event.Event;
-import com.rechain.dao.platform.event.EventHandler;
-import com.rechain.dao.platform.event.EventPayloads;
-import com.rechain.dao.platform.event.PoisonEventException;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.proposal.space.SpaceReference;
 import com.rechain.dao.proposal.space.SpaceVisibility;
 import jakarta.enterprise.context.ApplicationScoped;

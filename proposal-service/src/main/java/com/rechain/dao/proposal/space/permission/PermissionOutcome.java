@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.space.permission;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.space.SpaceRole;
 
 /** Whether a user may act in a space. */
 public sealed interface PermissionOutcome {

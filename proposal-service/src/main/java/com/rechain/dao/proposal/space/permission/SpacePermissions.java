@@ -1,10 +1,10 @@
 package com.rechain.dao.proposal.space.permission;
 
-import com.rechain.dao.platform.member.Memberships;
+import com.rechain.dao.platform.domain.member.Memberships;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.space.Membership;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.space.DirectoryLookup;
 import com.rechain.dao.proposal.space.SpaceReference;

@@ -15,7 +15,7 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.Caching;
-import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;

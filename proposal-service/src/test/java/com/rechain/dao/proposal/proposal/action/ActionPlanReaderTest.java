@@ -3,7 +3,7 @@ package com.rechain.dao.proposal.proposal.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.tally.json.StrictJson;
 import java.util.List;
 import java.util.Map;

@@ -16,7 +16,7 @@ import static com.rechain.dao.proposal.proposal.state.ProposalState.VETOED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
 import com.rechain.dao.proposal.proposal.content.FrozenSettingsConverter;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package com.rechain.dao.proposal.search.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.rechain.dao.platform.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.problem.ProblemException;
 import java.time.Instant;
 import java.util.UUID;

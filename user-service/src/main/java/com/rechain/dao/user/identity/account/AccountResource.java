@@ -1,10 +1,10 @@
 package com.rechain.dao.user.identity.account;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.cache.response.EntityTag;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.response.EntityTag;
 import com.rechain.dao.user.identity.account.CloseOutcome.Blocked;
 import com.rechain.dao.user.identity.account.CloseOutcome.Closed;
 import com.rechain.dao.user.identity.account.UpdateOutcome.Stale;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.account;
 
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.response.EntityTag;
 import com.rechain.dao.user.identity.account.CloseOutcome.Blocked;
 import com.rechain.dao.user.identity.account.CloseOutcome.Closed;
 import com.rechain.dao.user.identity.account.lookup.AccountView;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.link;
 
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.link;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.internal.InternalConfig;
+import com.rechain.dao.platform.runtime.InternalConfig;
 import com.rechain.dao.user.identity.password.HmacSha256;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.link;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.ExpiredRows;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.mail.MailRequested;
 import com.rechain.dao.user.identity.mail.Mails;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.login;
 
-import com.rechain.dao.platform.production.ProductionCheck;
+import com.rechain.dao.platform.runtime.production.ProductionCheck;
 import com.rechain.dao.user.identity.password.Argon2Parameters;
 import com.rechain.dao.user.identity.password.PasswordConfig;
 import com.rechain.dao.user.identity.session.SessionConfig;

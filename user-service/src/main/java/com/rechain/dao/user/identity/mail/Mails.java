@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.mail;
 
-import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.contact.Contacts;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.passkey;
 
-import com.rechain.dao.platform.auth.Caller;
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.user.identity.passkey.browser.CreationOptions;
 import com.rechain.dao.user.identity.passkey.verification.RelyingParty;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.passkey;
 
-import com.rechain.dao.platform.auth.Caller;
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Created;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.text.WrittenText;

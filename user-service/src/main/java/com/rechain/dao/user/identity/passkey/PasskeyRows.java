@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.passkey;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.passkey.verification.Passkey;
 import com.rechain.dao.user.identity.passkey.verification.VerifiedPasskey;
 import jakarta.enterprise.context.ApplicationScoped;

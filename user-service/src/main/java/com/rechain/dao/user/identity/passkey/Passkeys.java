@@ -1,10 +1,10 @@
 package com.rechain.dao.user.identity.passkey;
 
-import com.rechain.dao.platform.auth.Caller;
 import com.rechain.dao.platform.brand.BrandConfig;
 import com.rechain.dao.platform.brand.BrandName;
+import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.UniqueKey;
+import com.rechain.dao.platform.storage.sql.UniqueKey;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome;

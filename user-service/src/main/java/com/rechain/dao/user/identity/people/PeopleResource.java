@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.people;
 
-import com.rechain.dao.platform.memory.MemoryFirst;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.user.identity.account.lookup.PublicAccountView;
 import com.rechain.dao.user.shared.text.Handle;
 import jakarta.validation.constraints.Size;

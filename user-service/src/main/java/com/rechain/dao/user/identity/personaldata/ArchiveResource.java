@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.personaldata;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.account.AccountService;

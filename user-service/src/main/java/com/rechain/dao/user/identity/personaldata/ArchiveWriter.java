@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.personaldata;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rechain.dao.platform.personaldata.PersonalDataDocuments;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataDocuments;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.BufferedOutputStream;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.personaldata;
 
-import com.rechain.dao.platform.internal.InternalSecretHeaders;
+import com.rechain.dao.platform.http.internal.InternalSecretHeaders;
 import com.rechain.dao.platform.request.HttpCalls;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;

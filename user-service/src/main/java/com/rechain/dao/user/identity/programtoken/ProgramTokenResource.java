@@ -1,10 +1,10 @@
 package com.rechain.dao.user.identity.programtoken;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Created;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.programtoken.CreateTokenOutcome.Throttled;

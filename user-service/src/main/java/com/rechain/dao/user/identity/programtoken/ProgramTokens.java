@@ -1,10 +1,10 @@
 package com.rechain.dao.user.identity.programtoken;
 
-import com.rechain.dao.platform.auth.Caller;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.paging.Cursor;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.sql.ExpiredRows;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.registration;
 
-import com.rechain.dao.platform.sql.UniqueKey;
+import com.rechain.dao.platform.storage.sql.UniqueKey;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.AddressOwnership;
 import com.rechain.dao.user.identity.account.NewAccount;

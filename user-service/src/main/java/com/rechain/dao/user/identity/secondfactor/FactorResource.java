@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.secondfactor;
 
-import com.rechain.dao.platform.auth.Caller;
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
 import com.rechain.dao.user.shared.web.NoStoreResponses;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.secondfactor;
 
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.LastMethod;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.Removed;

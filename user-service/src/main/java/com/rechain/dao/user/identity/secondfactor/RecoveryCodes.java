@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.secondfactor;
 
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.password.HashPoolFullException;
 import com.rechain.dao.user.identity.password.PasswordHash;
 import com.rechain.dao.user.identity.password.PasswordHasher;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.token;
 
-import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.NotNull;

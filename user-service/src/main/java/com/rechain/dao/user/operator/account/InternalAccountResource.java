@@ -1,7 +1,7 @@
 package com.rechain.dao.user.operator.account;
 
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.operator.ReasonRequest;
 import com.rechain.dao.user.operator.account.SuspensionOutcome.Suspended;

@@ -1,10 +1,10 @@
 package com.rechain.dao.user.operator.account;
 
-import com.rechain.dao.platform.paging.Cursor;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.operator.account.PlatformAccountView.Suspension;
 import com.rechain.dao.user.shared.text.Handle;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.operator.account;
 
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.operator.OperatorAccess;
 import com.rechain.dao.user.operator.ReasonRequest;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.operator.space;
 
+import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.response.EntityTag;
 import com.rechain.dao.user.operator.OperatorAccess;
 import com.rechain.dao.user.operator.space.LimitsOutcome.Stale;
 import com.rechain.dao.user.operator.space.LimitsOutcome.UnknownSpace;

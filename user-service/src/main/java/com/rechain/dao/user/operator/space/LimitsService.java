@@ -1,9 +1,9 @@
 package com.rechain.dao.user.operator.space;
 
-import com.rechain.dao.platform.response.EntityTag;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.cache.response.EntityTag;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.operator.space.LimitsOutcome.Stale;
 import com.rechain.dao.user.operator.space.LimitsOutcome.UnknownSpace;
 import com.rechain.dao.user.shared.audit.AuditKind;

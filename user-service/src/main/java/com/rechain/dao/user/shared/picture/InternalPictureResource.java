@@ -1,8 +1,8 @@
 package com.rechain.dao.user.shared.picture;
 
-import com.rechain.dao.platform.fileuse.FileUseRequest;
-import com.rechain.dao.platform.fileuse.FileUseView;
-import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.platform.domain.fileuse.FileUseRequest;
+import com.rechain.dao.platform.domain.fileuse.FileUseView;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;

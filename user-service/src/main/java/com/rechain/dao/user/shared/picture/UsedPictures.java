@@ -1,10 +1,10 @@
 package com.rechain.dao.user.shared.picture;
 
+import com.rechain.dao.platform.domain.fileuse.FileUseRequest;
+import com.rechain.dao.platform.domain.fileuse.FileUseView;
 import com.rechain.dao.platform.file.FileKey;
-import com.rechain.dao.platform.fileuse.FileUseRequest;
-import com.rechain.dao.platform.fileuse.FileUseView;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;

@@ -2,7 +2,7 @@ package com.rechain.dao.user.shared.text;
 
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.text.WrittenText;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.shared.web;
 
-import com.rechain.dao.platform.json.TimeText;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.runtime.json.TimeText;
 import java.time.Instant;
 
 /** Parses the times in requests. */

@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.ballotlink;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.rechain.dao.platform.internal.InternalSecretHeaders;
+import com.rechain.dao.platform.http.internal.InternalSecretHeaders;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.request.HttpCalls;

@@ -1,11 +1,11 @@
 package com.rechain.dao.user.spaces.changehistory;
 
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.paging.Cursor;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.settings.content.CanonicalSettings;
 import com.rechain.dao.user.spaces.settings.content.Settings;

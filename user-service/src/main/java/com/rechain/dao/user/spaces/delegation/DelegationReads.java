@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.delegation;
 
-import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.tally.power.Delegation;
 import com.rechain.dao.tally.power.Occasion;
 import jakarta.enterprise.context.ApplicationScoped;

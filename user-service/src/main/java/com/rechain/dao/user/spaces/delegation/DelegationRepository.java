@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.delegation;
 
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.delegation.PutDelegationsRequest.Share;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;

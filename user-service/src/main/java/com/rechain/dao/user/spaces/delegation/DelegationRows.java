@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.delegation;
 
 import com.rechain.dao.platform.cache.spec.Tags;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.power.Delegation;
 import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.tally.power.Scope;

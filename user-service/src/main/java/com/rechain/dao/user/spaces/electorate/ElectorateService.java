@@ -1,10 +1,10 @@
 package com.rechain.dao.user.spaces.electorate;
 
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.electorate.ElectorateOutcome.Exported;
 import com.rechain.dao.user.spaces.electorate.ElectorateOutcome.NotYet;
 import com.rechain.dao.user.spaces.electorate.ElectorateOutcome.UnknownSpace;

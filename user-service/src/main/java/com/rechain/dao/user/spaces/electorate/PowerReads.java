@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.electorate;
 
-import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.user.spaces.electorate.PowerView.Source;
 import com.rechain.dao.user.spaces.electorate.PowerView.ZeroReason;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.electorate;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;

@@ -2,8 +2,8 @@ package com.rechain.dao.user.spaces.execution;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.execution;
 
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.platform.problem.Problem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;

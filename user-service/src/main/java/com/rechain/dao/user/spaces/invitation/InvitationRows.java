@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.invitation;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.math.BigDecimal;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.invitation;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.time.Instant;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.invitation;
 
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.sql.SqlFunction;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.ResultSet;

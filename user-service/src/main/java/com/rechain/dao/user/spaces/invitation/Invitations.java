@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.invitation;
 
-import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.spaces.limit.SpaceLimits;

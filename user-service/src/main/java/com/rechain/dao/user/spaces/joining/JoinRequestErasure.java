@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.joining;
 
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.joining;
 
-import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.joining.JoinRequestOutcome.Admitted;
 import com.rechain.dao.user.spaces.joining.JoinRequestOutcome.AdmittedBefore;
 import com.rechain.dao.user.spaces.joining.JoinRequestOutcome.AlreadyAsked;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.list;
 
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.cell.PersonCell;
 import com.rechain.dao.user.spaces.list.column.Column;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.list;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.roster.Roster;
 import com.rechain.dao.user.spaces.space.SpaceService;

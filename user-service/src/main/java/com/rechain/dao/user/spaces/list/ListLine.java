@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.list;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.list.file.Row;
 import com.rechain.dao.user.spaces.weight.Weight;

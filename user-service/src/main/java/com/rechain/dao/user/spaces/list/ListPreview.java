@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.list;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.list.file.ListFile;
 import com.rechain.dao.user.spaces.list.file.ListFormat;
 import com.rechain.dao.user.spaces.weight.Weight;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.list;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.text.TextRule;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.spaces.list.cell.Cells;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.list;
 
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.spaces.list.cell.DecimalMark;
 import com.rechain.dao.user.spaces.list.cell.Fractions;
 import com.rechain.dao.user.spaces.list.cell.NumberCell;

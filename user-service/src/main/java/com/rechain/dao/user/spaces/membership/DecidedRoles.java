@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.membership;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.spaces.membership.MemberAdditions.Addition;
 import com.rechain.dao.user.spaces.roster.Membership;

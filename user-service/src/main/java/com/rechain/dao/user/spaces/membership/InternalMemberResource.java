@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.membership;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.user.spaces.weight.Weight;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.membership;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.weight.Weight;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.membership;
 
-import com.rechain.dao.platform.paging.Cursor;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.user.shared.text.NameSearch;
 import com.rechain.dao.user.spaces.roster.MemberRows;
 import com.rechain.dao.user.spaces.roster.MemberView;

@@ -1,11 +1,11 @@
 package com.rechain.dao.user.spaces.membership;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.idempotency.IdempotencyKeys;
-import com.rechain.dao.platform.idempotency.IdempotentRequest;
-import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
+import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.shared.text.NameSearch;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;

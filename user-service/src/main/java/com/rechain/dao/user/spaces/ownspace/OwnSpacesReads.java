@@ -1,13 +1,13 @@
 package com.rechain.dao.user.spaces.ownspace;
 
-import com.rechain.dao.platform.paging.Cursor;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.replica.PrimaryFirstReads;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.replica.Versioned;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.ownspace.SpaceOverview.OwnMembership;
 import com.rechain.dao.user.spaces.settings.SettingsReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceReads;

@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.ownspace;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.settings.SettingsView;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.Weight;

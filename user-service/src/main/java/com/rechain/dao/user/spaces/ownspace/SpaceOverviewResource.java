@@ -1,10 +1,10 @@
 package com.rechain.dao.user.spaces.ownspace;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.memory.MemoryFirst;
-import com.rechain.dao.platform.response.ConditionalResponses;
-import com.rechain.dao.platform.response.PreparedResponse;
+import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;

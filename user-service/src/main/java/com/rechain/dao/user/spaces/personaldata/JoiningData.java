@@ -1,11 +1,11 @@
 package com.rechain.dao.user.spaces.personaldata;
 
+import com.rechain.dao.platform.domain.personaldata.PageQuery;
+import com.rechain.dao.platform.domain.personaldata.PersonalData;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.personaldata.PageQuery;
-import com.rechain.dao.platform.personaldata.PersonalData;
-import com.rechain.dao.platform.personaldata.PersonalDataDocument;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.shared.text.email.EmailAddress;

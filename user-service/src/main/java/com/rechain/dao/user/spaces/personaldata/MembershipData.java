@@ -1,11 +1,11 @@
 package com.rechain.dao.user.spaces.personaldata;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.platform.personaldata.PageQuery;
-import com.rechain.dao.platform.personaldata.PersonalData;
-import com.rechain.dao.platform.personaldata.PersonalDataDocument;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.personaldata.PageQuery;
+import com.rechain.dao.platform.domain.personaldata.PersonalData;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.roster.MembershipState;
 import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.publishing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.electorate.ElectorateService;
 import com.rechain.dao.user.spaces.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.limit.SpaceTerms;

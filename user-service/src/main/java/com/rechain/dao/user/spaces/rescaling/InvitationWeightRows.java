@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.rescaling;
 
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import java.math.BigInteger;

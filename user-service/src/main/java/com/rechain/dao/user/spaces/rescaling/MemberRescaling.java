@@ -1,14 +1,14 @@
 package com.rechain.dao.user.spaces.rescaling;
 
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
+import com.rechain.dao.platform.background.event.outbox.OutboxRows;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.event.outbox.OutboxMessage;
-import com.rechain.dao.platform.event.outbox.OutboxRows;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.roster.MembershipChanged;
 import com.rechain.dao.user.spaces.roster.MembershipState;
 import com.rechain.dao.user.spaces.weight.Checkpoint;

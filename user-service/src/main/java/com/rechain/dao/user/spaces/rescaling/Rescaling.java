@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.rescaling;
 
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.time.Instant;

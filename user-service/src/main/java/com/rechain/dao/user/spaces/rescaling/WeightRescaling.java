@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.rescaling;
 
+import com.rechain.dao.platform.cache.response.EntityTag;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.response.EntityTag;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.ballotlink.VoteClient;
 import com.rechain.dao.user.spaces.settings.SettingsRescaling;

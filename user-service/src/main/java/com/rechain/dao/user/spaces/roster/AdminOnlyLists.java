@@ -1,10 +1,10 @@
 package com.rechain.dao.user.spaces.roster;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceReads;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.roster;
 
-import com.rechain.dao.platform.member.MemberChanges;
-import com.rechain.dao.platform.sql.AfterCommit;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.member.MemberChanges;
+import com.rechain.dao.platform.storage.sql.AfterCommit;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.session.ended.MemberChangeQuery;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.TransactionSynchronizationRegistry;

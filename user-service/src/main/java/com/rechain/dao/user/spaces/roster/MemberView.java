@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.roster;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.time.Instant;

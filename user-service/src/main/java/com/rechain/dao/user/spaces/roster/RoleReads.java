@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.roster;
 
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.roster;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.weight.Weight;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.roster;
 
-import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.spaces.changelog.ChangeLog;
 import com.rechain.dao.user.spaces.weight.Checkpoint;

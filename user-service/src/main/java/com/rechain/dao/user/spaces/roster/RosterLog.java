@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.roster;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.shared.audit.AuditKind;
 import com.rechain.dao.user.shared.audit.AuditLog;
 import com.rechain.dao.user.spaces.changelog.Change;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.roster;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.spaces.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.space.SpaceMembers;
 import com.rechain.dao.user.spaces.weight.Weight;

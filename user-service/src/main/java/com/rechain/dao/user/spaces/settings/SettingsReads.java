@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.settings;
 
-import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.weight.RuleAmounts;
-import com.rechain.dao.platform.weight.RuleAmounts.Conversion;
+import com.rechain.dao.platform.domain.weight.RuleAmounts;
+import com.rechain.dao.platform.domain.weight.RuleAmounts.Conversion;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.settings.content.CanonicalSettings;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.settings;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.cache.response.EntityTag;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.response.EntityTag;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.settings.content.Settings;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.settings;
 
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.settings.content.CanonicalSettings;
 import java.sql.Connection;
 import java.sql.ResultSet;

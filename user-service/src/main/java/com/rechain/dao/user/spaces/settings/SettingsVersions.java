@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.settings;
 
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.settings.content.CanonicalSettings;
 import com.rechain.dao.user.spaces.settings.content.Settings;
 import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;

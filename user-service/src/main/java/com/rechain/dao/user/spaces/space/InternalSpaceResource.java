@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.space;
 
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceStatus;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.space;
 
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.shared.picture.PictureChange;
 import com.rechain.dao.user.spaces.space.founding.NewSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceStatus;

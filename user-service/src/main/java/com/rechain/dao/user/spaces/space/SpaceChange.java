@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.space;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.text.WrittenText;
-import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.user.shared.picture.PictureChange;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import com.rechain.dao.user.shared.text.PlainText;

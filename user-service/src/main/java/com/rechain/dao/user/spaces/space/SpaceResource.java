@@ -1,16 +1,16 @@
 package com.rechain.dao.user.spaces.space;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.cache.response.EntityTag;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.Created;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.idempotency.IdempotencyKeys;
-import com.rechain.dao.platform.idempotency.IdempotentRequest;
-import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.response.ConditionalResponses;
-import com.rechain.dao.platform.response.EntityTag;
-import com.rechain.dao.platform.response.PreparedResponse;
+import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
+import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.shared.text.NameSearch;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;

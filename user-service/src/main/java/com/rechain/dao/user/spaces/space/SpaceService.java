@@ -1,11 +1,11 @@
 package com.rechain.dao.user.spaces.space;
 
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.cache.response.EntityTag;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.response.EntityTag;
-import com.rechain.dao.platform.sql.UniqueKey;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.UniqueKey;
 import com.rechain.dao.user.shared.picture.UsedPictures;
 import com.rechain.dao.user.spaces.changelog.Change;
 import com.rechain.dao.user.spaces.changelog.ChangeKind;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.space;
 
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import java.time.Instant;
 import java.util.UUID;
 

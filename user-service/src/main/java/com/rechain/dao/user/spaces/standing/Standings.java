@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.standing;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.roster.MembershipState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;

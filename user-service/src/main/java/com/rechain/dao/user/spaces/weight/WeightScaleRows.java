@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.weight;
 
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

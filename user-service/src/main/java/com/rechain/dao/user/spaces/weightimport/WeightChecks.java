@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.weightimport;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;

@@ -1,10 +1,10 @@
 package com.rechain.dao.user.spaces.weightimport;
 
-import com.rechain.dao.platform.event.outbox.Outbox;
-import com.rechain.dao.platform.event.outbox.OutboxMessage;
-import com.rechain.dao.platform.event.outbox.OutboxRows;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
+import com.rechain.dao.platform.background.event.outbox.OutboxRows;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.changelog.Change;
 import com.rechain.dao.user.spaces.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.changelog.ChangeLog;

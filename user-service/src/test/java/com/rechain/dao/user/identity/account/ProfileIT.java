@@ -9,7 +9,7 @@ import static org.hamcrest.Matchers.hasKey;
 import static org.hamcrest.Matchers.not;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.replica.monitor.HeartbeatMonitor;
+import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
 import com.rechain.dao.user.support.Person;

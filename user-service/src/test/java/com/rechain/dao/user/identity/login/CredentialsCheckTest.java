@@ -2,8 +2,8 @@ package com.rechain.dao.user.identity.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.production.ProductionCheck.Finding;
-import com.rechain.dao.platform.production.ProductionCheck.Severity;
+import com.rechain.dao.platform.runtime.production.ProductionCheck.Finding;
+import com.rechain.dao.platform.runtime.production.ProductionCheck.Severity;
 import com.rechain.dao.user.identity.login.throttle.LoginConfig;
 import com.rechain.dao.user.identity.password.PasswordConfig;
 import com.rechain.dao.user.identity.session.SessionConfig;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.personaldata;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.stored.PersonColumns;

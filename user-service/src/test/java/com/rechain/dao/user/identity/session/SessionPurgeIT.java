@@ -2,8 +2,8 @@ package com.rechain.dao.user.identity.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.common.ResourceArg;

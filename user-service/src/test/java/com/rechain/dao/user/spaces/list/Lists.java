@@ -2,8 +2,8 @@ package com.rechain.dao.user.spaces.list;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.weight.WeightScale;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.LocalDate;

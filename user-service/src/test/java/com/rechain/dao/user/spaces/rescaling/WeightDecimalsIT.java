@@ -13,10 +13,10 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.personaldata.FakeParts;

@@ -2,9 +2,9 @@ package com.rechain.dao.user.spaces.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.spaces.settings.content.Settings;

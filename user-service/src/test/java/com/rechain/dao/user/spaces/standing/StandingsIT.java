@@ -4,10 +4,10 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.internal.InternalOnly;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.FreshReads;
 import com.rechain.dao.user.support.Mailbox;

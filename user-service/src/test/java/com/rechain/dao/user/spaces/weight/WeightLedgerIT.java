@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.weight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.power.Checkpoints;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;

@@ -1,19 +1,19 @@
 package com.rechain.dao.voting.box.intake;
 
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.event.Event;
-import com.rechain.dao.platform.event.EventHandler;
-import com.rechain.dao.platform.event.EventPayloads;
-import com.rechain.dao.platform.event.PoisonEventException;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxCreation;
 import com.rechain.dao.voting.box.BoxPublished;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.proposal.ProposalCanceled;
-import com.rechain.dao.voting.proposal.ProposalPublished;
+import com.rechain.dao.voting.box.proposal.ProposalCanceled;
+import com.rechain.dao.voting.box.proposal.ProposalPublished;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;

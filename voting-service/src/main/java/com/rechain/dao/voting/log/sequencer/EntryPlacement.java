@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.log.sequencer;
 
-import com.rechain.dao.platform.sql.UniqueKey;
+import com.rechain.dao.platform.storage.sql.UniqueKey;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.voting.log.store.LogEntryRows;
 import java.sql.Connection;

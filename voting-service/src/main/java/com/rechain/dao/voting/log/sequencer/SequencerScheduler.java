@@ -1,12 +1,12 @@
 package com.rechain.dao.voting.log.sequencer;
 
+import com.rechain.dao.platform.background.event.outbox.OutboxConfig;
+import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.cache.spec.Tags;
-import com.rechain.dao.platform.event.outbox.OutboxConfig;
-import com.rechain.dao.platform.failure.RetryLog;
-import com.rechain.dao.platform.ready.DueWork;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.voting.log.LogResource;
 import com.rechain.dao.voting.log.LogSigner;
 import com.rechain.dao.voting.log.store.LogQueueRows;

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.log.store;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.note.NoteKey;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package com.rechain.dao.voting.log.store;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.ShardSlot;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.ShardSlot;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.log.LogEntry;
 import jakarta.ws.rs.DELETE;
 import java.nio.ByteBuffer;

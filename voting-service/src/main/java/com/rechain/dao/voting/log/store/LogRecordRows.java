@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.log.store;
 
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.record.VoteRecord;

@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.log.witness;
 
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.note.SignedNote;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.log.PublicLogConfig;

@@ -1,7 +1,7 @@
 package com.rechain.dao.media.picture.worker.encoder;
 
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.EncodedPicture;
-import com.rechain.dao.media.picture.FileType;
 
 /** Decodes an uploaded picture and encodes its variants, in the worker process. */
 public interface Encoder {

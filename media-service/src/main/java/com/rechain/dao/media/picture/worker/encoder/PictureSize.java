@@ -1,6 +1,6 @@
 package com.rechain.dao.media.picture.worker.encoder;
 
-import com.rechain.dao.media.picture.FileCheck;
+import com.rechain.dao.media.format.FileCheck;
 import com.rechain.dao.media.picture.PictureRefusal;
 
 /** The size of a picture or of one of its variants. */

@@ -1,7 +1,7 @@
 package com.rechain.dao.media.picture.worker.imageio;
 
-import com.rechain.dao.media.picture.FileType;
-import com.rechain.dao.media.picture.structure.ColourProfile;
+import com.rechain.dao.media.format.FileType;
+import com.rechain.dao.media.format.structure.ColourProfile;
 import java.awt.color.CMMException;
 import java.awt.color.ColorSpace;
 import java.awt.color.ICC_ColorSpace;

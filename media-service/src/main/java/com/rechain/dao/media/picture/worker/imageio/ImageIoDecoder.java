@@ -1,6 +1,6 @@
 package com.rechain.dao.media.picture.worker.imageio;
 
-import com.rechain.dao.media.picture.FileType;
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.PictureRefusal;
 import com.rechain.dao.media.picture.worker.encoder.PictureSize;
 import com.rechain.dao.media.picture.worker.encoder.RefusedException;

@@ -1,15 +1,15 @@
 package com.rechain.dao.media.picture.worker.imageio;
 
 import com.luciad.imageio.webp.WebPWriteParam;
+import com.rechain.dao.media.format.FileCheck;
+import com.rechain.dao.media.format.FileType;
+import com.rechain.dao.media.format.structure.BadFileException;
+import com.rechain.dao.media.format.structure.PictureHeader;
 import com.rechain.dao.media.picture.EncodedPicture;
 import com.rechain.dao.media.picture.EncodedPicture.Format;
 import com.rechain.dao.media.picture.EncodedPicture.Variant;
-import com.rechain.dao.media.picture.FileCheck;
-import com.rechain.dao.media.picture.FileType;
 import com.rechain.dao.media.picture.PictureRefusal;
 import com.rechain.dao.media.picture.PictureWidth;
-import com.rechain.dao.media.picture.structure.BadFileException;
-import com.rechain.dao.media.picture.structure.PictureHeader;
 import com.rechain.dao.media.picture.worker.encoder.AverageColour;
 import com.rechain.dao.media.picture.worker.encoder.Encoder;
 import com.rechain.dao.media.picture.worker.encoder.PictureSize;

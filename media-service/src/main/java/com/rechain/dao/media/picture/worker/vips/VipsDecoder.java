@@ -1,7 +1,7 @@
 package com.rechain.dao.media.picture.worker.vips;
 
-import com.rechain.dao.media.picture.FileType;
-import com.rechain.dao.media.picture.structure.ColourProfile;
+import com.rechain.dao.media.format.FileType;
+import com.rechain.dao.media.format.structure.ColourProfile;
 import com.rechain.dao.media.picture.worker.encoder.PictureSize;
 import com.rechain.dao.media.picture.worker.encoder.RefusedException;
 import com.rechain.dao.media.picture.worker.system.NativeLibrary;

@@ -2,10 +2,10 @@ package com.rechain.dao.media.picture.worker.vips;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.EncodedPicture;
 import com.rechain.dao.media.picture.EncodedPicture.Format;
 import com.rechain.dao.media.picture.EncodedPicture.Variant;
-import com.rechain.dao.media.picture.FileType;
 import com.rechain.dao.media.picture.PictureWidth;
 import com.rechain.dao.media.picture.worker.encoder.AverageColour;
 import com.rechain.dao.media.picture.worker.encoder.Encoder;

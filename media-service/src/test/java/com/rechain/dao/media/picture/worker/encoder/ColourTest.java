@@ -3,7 +3,7 @@ package com.rechain.dao.media.picture.worker.encoder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import com.rechain.dao.media.picture.FileType;
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.TestPictures;
 import com.rechain.dao.media.picture.TestProfiles;
 import java.awt.Color;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.EncodedPicture;
 import com.rechain.dao.media.picture.EncodedPicture.Format;
 import com.rechain.dao.media.picture.EncodedPicture.Variant;
-import com.rechain.dao.media.picture.FileType;
 import com.rechain.dao.media.picture.PictureRefusal;
 import com.rechain.dao.media.picture.TestPictures;
 import java.awt.Color;

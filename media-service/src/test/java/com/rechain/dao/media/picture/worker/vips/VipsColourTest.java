@@ -3,7 +3,7 @@ package com.rechain.dao.media.picture.worker.vips;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import com.rechain.dao.media.picture.FileType;
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.TestPictures;
 import com.rechain.dao.media.picture.TestProfiles;
 import com.rechain.dao.media.picture.worker.encoder.ColourTest;

@@ -4,8 +4,8 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.rechain.dao.media.format.FileType;
 import com.rechain.dao.media.picture.EncodedPicture.Variant;
-import com.rechain.dao.media.picture.FileType;
 import com.rechain.dao.media.picture.TestPictures;
 import com.rechain.dao.media.picture.worker.encoder.Encoder;
 import com.rechain.dao.media.picture.worker.encoder.EncoderTest;

@@ -2,7 +2,7 @@ package com.rechain.dao.platform.cache.redis;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import com.rechain.dao.platform.redis.BestEffortRedis;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import io.vertx.mutiny.core.buffer.Buffer;
 import io.vertx.mutiny.redis.client.Command;
 import io.vertx.mutiny.redis.client.Request;

@@ -1,7 +1,7 @@
 package com.rechain.dao.platform.cache.redis;
 
 import com.rechain.dao.platform.cache.local.CacheStatistics.HotKey;
-import com.rechain.dao.platform.redis.BestEffortRedis;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import io.vertx.mutiny.redis.client.Command;
 import io.vertx.mutiny.redis.client.Request;
 import io.vertx.mutiny.redis.client.Response;

@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.cache.spec;
 
-import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.Versioned;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

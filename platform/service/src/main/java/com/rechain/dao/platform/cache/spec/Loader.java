@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.cache.spec;
 
-import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.Versioned;
 import java.util.Optional;
 
 /** Loads the value of a key from its source. */

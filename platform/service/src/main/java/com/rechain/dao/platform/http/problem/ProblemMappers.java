@@ -2,13 +2,13 @@ package com.rechain.dao.platform.http.problem;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.rechain.dao.platform.auth.CurrentCaller;
-import com.rechain.dao.platform.failure.RemoteFailure;
-import com.rechain.dao.platform.failure.Unavailability;
-import com.rechain.dao.platform.measure.Timeouts;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.runtime.failure.RemoteFailure;
+import com.rechain.dao.platform.runtime.failure.Unavailability;
+import com.rechain.dao.platform.runtime.measure.Timeouts;
 import com.rechain.dao.platform.security.TokenFlaw;
 import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.security.ForbiddenException;

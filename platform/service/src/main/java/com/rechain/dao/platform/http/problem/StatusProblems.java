@@ -1,8 +1,8 @@
 package com.rechain.dao.platform.http.problem;
 
-import com.rechain.dao.platform.failure.RemoteFailure;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.runtime.failure.RemoteFailure;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;

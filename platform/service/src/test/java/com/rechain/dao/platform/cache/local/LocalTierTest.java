@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.cache.spec.CacheEntry;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
-import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.Versioned;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.rechain.dao.platform.json.StrictJson;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.runtime.json.StrictJson;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

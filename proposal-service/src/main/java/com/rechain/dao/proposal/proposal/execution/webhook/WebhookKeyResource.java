@@ -1,11 +1,11 @@
 package com.rechain.dao.proposal.proposal.execution.webhook;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.background.webhook.WebhookKeys;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.webhook.WebhookKeys;
 import com.rechain.dao.proposal.proposal.api.RequiredSpace;
 import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;

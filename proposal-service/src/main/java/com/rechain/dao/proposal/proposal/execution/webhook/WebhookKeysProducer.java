@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.execution.webhook;
 
-import com.rechain.dao.platform.webhook.WebhookKeys;
+import com.rechain.dao.platform.background.webhook.WebhookKeys;
 import com.rechain.dao.proposal.ProposalConfig;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;

@@ -1,11 +1,11 @@
 package com.rechain.dao.proposal.proposal.execution.webhook;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.rechain.dao.platform.webhook.AddressGuard;
-import com.rechain.dao.platform.webhook.WebhookClient;
-import com.rechain.dao.platform.webhook.WebhookKeys;
-import com.rechain.dao.platform.webhook.WebhookRequest;
-import com.rechain.dao.platform.webhook.WebhookResult;
+import com.rechain.dao.platform.background.webhook.AddressGuard;
+import com.rechain.dao.platform.background.webhook.WebhookClient;
+import com.rechain.dao.platform.background.webhook.WebhookKeys;
+import com.rechain.dao.platform.background.webhook.WebhookRequest;
+import com.rechain.dao.platform.background.webhook.WebhookResult;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.proposal.action.Action;
 import com.rechain.dao.proposal.proposal.execution.attempt.ActionResult;

@@ -1,11 +1,11 @@
 package com.rechain.dao.proposal.proposal.lifecycle.publishing;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceSettings;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.space.SpaceSettings;
-import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;

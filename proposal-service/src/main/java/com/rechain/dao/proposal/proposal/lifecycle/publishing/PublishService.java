@@ -1,9 +1,9 @@
 package com.rechain.dao.proposal.proposal.lifecycle.publishing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.api.IfMatch;

@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.lifecycle.signing;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;

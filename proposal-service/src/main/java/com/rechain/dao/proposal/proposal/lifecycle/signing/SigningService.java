@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.proposal.lifecycle.signing;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.Proposal;

@@ -1,12 +1,12 @@
 package com.rechain.dao.proposal.proposal.lifecycle.stopping;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.idempotency.IdempotencyKeys;
-import com.rechain.dao.platform.idempotency.IdempotentRequest;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
+import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;

@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.lifecycle.stopping;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;

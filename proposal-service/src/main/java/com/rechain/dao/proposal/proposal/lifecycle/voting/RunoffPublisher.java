@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
-import com.rechain.dao.platform.event.PoisonEventException;
+import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;

@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
-import com.rechain.dao.platform.ready.DueWork;
+import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;

@@ -1,10 +1,10 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
-import com.rechain.dao.platform.event.Event;
-import com.rechain.dao.platform.event.EventHandler;
-import com.rechain.dao.platform.event.EventPayloads;
-import com.rechain.dao.platform.event.PoisonEventException;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.proposal.proposal.MovedEnd;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;

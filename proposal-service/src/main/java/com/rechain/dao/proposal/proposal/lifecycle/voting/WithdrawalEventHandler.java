@@ -1,10 +1,10 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
-import com.rechain.dao.platform.event.Event;
-import com.rechain.dao.platform.event.EventHandler;
-import com.rechain.dao.platform.event.EventPayloads;
-import com.rechain.dao.platform.event.PoisonEventException;
-import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.address.change;
 
-import com.rechain.dao.platform.auth.Caller;
+import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.Requested;

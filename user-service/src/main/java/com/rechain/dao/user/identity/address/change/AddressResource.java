@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.address.change;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.Requested;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.TooManyMails;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.login.cookie;
 
-import com.rechain.dao.platform.replica.freshness.OwnWrites;
+import com.rechain.dao.platform.storage.replica.freshness.OwnWrites;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.session.OpenedSession;
 import com.rechain.dao.user.identity.token.AccessTokens;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.login.password;
 
-import com.rechain.dao.platform.auth.Caller;
+import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.credential.CredentialService;
 import com.rechain.dao.user.identity.login.password.PasswordVerdict.Right;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.login.password;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.user.identity.login.password.PasswordChangeOutcome.Changed;
 import com.rechain.dao.user.identity.login.password.PasswordChangeOutcome.Flawed;

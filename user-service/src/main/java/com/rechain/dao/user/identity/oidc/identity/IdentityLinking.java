@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.oidc.identity;
 
-import com.rechain.dao.platform.auth.Caller;
+import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.oidc.identity;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Created;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.paging.Page;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.LastMethod;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.oidc.proof;
 
-import com.rechain.dao.platform.sql.ExpiredRows;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.user.identity.oidc.provider.SignInAttempt;
 import io.quarkus.scheduler.Scheduled;

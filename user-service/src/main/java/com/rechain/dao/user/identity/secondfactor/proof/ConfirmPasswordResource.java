@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.secondfactor.proof;
 
-import com.rechain.dao.platform.auth.Caller;
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.login.password.PasswordConfirmation;

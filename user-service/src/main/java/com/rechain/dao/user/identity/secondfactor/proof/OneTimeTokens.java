@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.secondfactor.proof;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.ExpiredRows;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.password.HmacSha256;
 import com.rechain.dao.user.identity.token.TokenConfig;
 import io.quarkus.scheduler.Scheduled;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.secondfactor.proof;
 
-import com.rechain.dao.platform.auth.Caller;
+import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.user.identity.session.SessionService;
 import com.rechain.dao.user.shared.web.UserProblem;

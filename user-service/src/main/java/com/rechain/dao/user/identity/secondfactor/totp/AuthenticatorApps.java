@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.secondfactor.totp;
 
-import com.rechain.dao.platform.auth.Caller;
+import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.user.identity.mail.MailNotice;
 import com.rechain.dao.user.identity.notice.AccountNotices;
 import com.rechain.dao.user.identity.password.HashPoolFullException;

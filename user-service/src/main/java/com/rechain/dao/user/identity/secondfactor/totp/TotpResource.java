@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.secondfactor.totp;
 
-import com.rechain.dao.platform.auth.Caller;
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.secondfactor.RecoveryCodesView;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.session.ended;
 
-import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.security.session.EndedSessionsUpdate;
 import com.rechain.dao.user.shared.web.Instants;
 import io.smallrye.common.annotation.RunOnVirtualThread;

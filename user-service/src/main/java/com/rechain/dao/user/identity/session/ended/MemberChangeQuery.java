@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.session.ended;
 
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Sql;
 import java.time.Instant;
 
 /** Finds changed memberships, in the statement that finds ended sessions. */

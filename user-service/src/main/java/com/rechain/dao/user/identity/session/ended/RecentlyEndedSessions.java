@@ -1,15 +1,15 @@
 package com.rechain.dao.user.identity.session.ended;
 
-import com.rechain.dao.platform.failure.Unavailability;
-import com.rechain.dao.platform.replica.ReplicaReads;
+import com.rechain.dao.platform.runtime.failure.Unavailability;
 import com.rechain.dao.platform.security.AccessTokenVerifier;
 import com.rechain.dao.platform.security.session.ChangedMembers;
 import com.rechain.dao.platform.security.session.EndedSessionsSource;
 import com.rechain.dao.platform.security.session.EndedSessionsUpdate;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.sql.SqlFunction;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.user.identity.token.AccessTokens;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;

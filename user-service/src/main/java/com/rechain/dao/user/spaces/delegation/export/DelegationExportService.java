@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.delegation.export;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.user.spaces.delegation.DelegationRows;
 import com.rechain.dao.user.spaces.delegation.LiveDelegation;

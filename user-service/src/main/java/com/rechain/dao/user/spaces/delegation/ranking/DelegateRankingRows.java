@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.delegation.ranking;
 
-import static com.rechain.dao.platform.response.PreparedResponse.FOREVER;
+import static com.rechain.dao.platform.cache.response.PreparedResponse.FOREVER;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.tally.power.Scope;
 import com.rechain.dao.user.spaces.delegation.DelegationRows;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.delegation.ranking;
 
 import com.rechain.dao.platform.cache.spec.Loader;
-import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.Versioned;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.electorate.invitee;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.userservice.BulkCalls;
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.electorate.invitee;
 
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;

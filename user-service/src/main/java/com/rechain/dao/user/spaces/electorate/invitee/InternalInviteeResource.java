@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.electorate.invitee;
 
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.InviteeContact;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.internal.InternalOnly;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.userservice.ElectorateApi.InviteeContact;
 import com.rechain.dao.user.shared.web.Instants;
 import com.rechain.dao.user.spaces.electorate.invitee.InviteeService.Acceptance;
 import io.smallrye.common.annotation.RunOnVirtualThread;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.electorate.invitee;
 
-import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.user.spaces.electorate.invitee.InviteeService.JoinedSpace;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.NotNull;

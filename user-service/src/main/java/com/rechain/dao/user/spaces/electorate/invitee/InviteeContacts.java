@@ -1,10 +1,10 @@
 package com.rechain.dao.user.spaces.electorate.invitee;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.userservice.Contact;
-import com.rechain.dao.platform.userservice.ElectorateApi.InviteeContact;
+import com.rechain.dao.platform.domain.userservice.Contact;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.InviteeContact;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.contact.ContactView;
 import com.rechain.dao.user.identity.contact.Contacts;
 import com.rechain.dao.user.shared.text.email.EmailAddress;

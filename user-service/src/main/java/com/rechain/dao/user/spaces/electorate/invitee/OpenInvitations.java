@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.electorate.invitee;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.invitation.admin.InviteeLookup;
 import com.rechain.dao.user.spaces.invitation.admin.InviteeLookup.InviteeAccount;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;

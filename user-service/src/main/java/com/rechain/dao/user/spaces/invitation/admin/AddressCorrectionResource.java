@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.invitation.admin;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
-import com.rechain.dao.platform.idempotency.IdempotencyKeys;
-import com.rechain.dao.platform.idempotency.IdempotentRequest;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
+import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.text.email.EmailForm;
 import com.rechain.dao.user.spaces.invitation.InvitationView;

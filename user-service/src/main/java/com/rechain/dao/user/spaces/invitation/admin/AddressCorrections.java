@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.invitation.admin;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.changelog.Change;
 import com.rechain.dao.user.spaces.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.changelog.ChangeLog;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.invitation.admin;
 
-import com.rechain.dao.platform.internal.InternalOnly;
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.user.spaces.invitation.InvitationMailStates;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;

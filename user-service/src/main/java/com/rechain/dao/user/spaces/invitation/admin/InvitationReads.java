@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.invitation.admin;
 
-import com.rechain.dao.platform.paging.Cursor;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.invitation.InvitationState;
 import com.rechain.dao.user.spaces.invitation.InvitationView;
 import com.rechain.dao.user.spaces.invitation.InvitationViews;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.invitation.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.shared.text.HandleForm;
 import com.rechain.dao.user.shared.text.LanguageTag;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.invitation.admin;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationMails;
 import com.rechain.dao.user.spaces.invitation.InvitationRows;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.invitation.answer;
 
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.invitation.InvitationRows;

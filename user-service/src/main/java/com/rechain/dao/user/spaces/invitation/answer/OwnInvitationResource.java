@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.invitation.answer;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
 import com.rechain.dao.platform.http.Caching;
-import com.rechain.dao.platform.paging.PageLimit;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.user.spaces.roster.MemberView;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;

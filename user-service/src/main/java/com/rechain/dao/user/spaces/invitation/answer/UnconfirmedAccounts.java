@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.invitation.answer;
 
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.AddressOwnership;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;

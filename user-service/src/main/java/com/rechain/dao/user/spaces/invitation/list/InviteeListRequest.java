@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.invitation.list;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.shared.text.LanguageTag;
 import com.rechain.dao.user.shared.text.PlainText;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.invitation.list;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
-import com.rechain.dao.platform.idempotency.IdempotencyKeys;
-import com.rechain.dao.platform.idempotency.IdempotentRequest;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
+import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.spaces.invitation.Offer;
 import com.rechain.dao.user.spaces.list.ListAccess;
 import com.rechain.dao.user.spaces.list.ListAccess.Editor;

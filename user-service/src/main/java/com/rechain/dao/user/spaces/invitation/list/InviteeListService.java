@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.invitation.list;
 
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.invitation.Invitee;
 import com.rechain.dao.user.spaces.invitation.Offer;
 import com.rechain.dao.user.spaces.invitation.admin.InviteeLookup;

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.invitation.sending;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationMails;
 import com.rechain.dao.user.spaces.invitation.Invitations;

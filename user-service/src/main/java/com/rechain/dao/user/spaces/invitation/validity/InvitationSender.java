@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.invitation.validity;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import java.time.Instant;
 
 /** Who has sent an invitation, as they stand in its space now. */

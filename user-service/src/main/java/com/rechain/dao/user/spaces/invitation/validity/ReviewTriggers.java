@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.invitation.validity;
 
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.account.AddressListener;
 import com.rechain.dao.user.shared.text.email.EmailAddress;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.invitation.validity;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.sql.SqlFunction;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.invitation.Invitation;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.list.cell;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package com.rechain.dao.user.spaces.membership.export;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
-import com.rechain.dao.platform.export.DownloadName;
-import com.rechain.dao.platform.export.TableContent;
-import com.rechain.dao.platform.export.TableDownloads;
-import com.rechain.dao.platform.export.TableFormat;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.export.DownloadName;
+import com.rechain.dao.platform.http.export.TableContent;
+import com.rechain.dao.platform.http.export.TableDownloads;
+import com.rechain.dao.platform.http.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.roster.RoleReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;

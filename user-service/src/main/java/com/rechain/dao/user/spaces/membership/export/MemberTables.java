@@ -1,12 +1,12 @@
 package com.rechain.dao.user.spaces.membership.export;
 
-import com.rechain.dao.platform.export.TableContent;
-import com.rechain.dao.platform.export.TableWriter;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.http.export.TableContent;
+import com.rechain.dao.platform.http.export.TableWriter;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import com.rechain.dao.user.spaces.weight.WeightScaleRows;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.membership.removal;
 
-import com.rechain.dao.platform.auth.CurrentCaller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.paging.PageLimit;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.membership.removal;
 
-import com.rechain.dao.platform.event.outbox.Outbox;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.spaces.membership.removal.RemovalOutcome.AlreadyBanned;
 import com.rechain.dao.user.spaces.membership.removal.RemovalOutcome.Banned;

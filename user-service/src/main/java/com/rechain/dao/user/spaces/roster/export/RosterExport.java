@@ -1,10 +1,10 @@
 package com.rechain.dao.user.spaces.roster.export;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.roster.export.RosterView.Entry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.roster.export;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package com.rechain.dao.user.spaces.settings.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Primary;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.Rules;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.space.founding;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.text.WrittenText;
-import com.rechain.dao.platform.weight.WeightScale;
 import com.rechain.dao.user.shared.text.PlainText;
 import com.rechain.dao.user.shared.text.Slug;
 import com.rechain.dao.user.shared.text.SlugForm;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.space.founding;
 
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.shared.text.Slug;
 import com.rechain.dao.user.spaces.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.template.Joining;

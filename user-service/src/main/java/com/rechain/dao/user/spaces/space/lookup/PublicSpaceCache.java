@@ -1,13 +1,13 @@
 package com.rechain.dao.user.spaces.space.lookup;
 
+import com.rechain.dao.platform.cache.response.EntityTag;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
+import com.rechain.dao.platform.cache.response.ResponseCache;
+import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.platform.cache.spec.Tags;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.paging.PageLimit;
-import com.rechain.dao.platform.replica.Versioned;
-import com.rechain.dao.platform.response.EntityTag;
-import com.rechain.dao.platform.response.PreparedResponse;
-import com.rechain.dao.platform.response.ResponseCache;
-import com.rechain.dao.platform.response.ResponseCacheFactory;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.http.paging.PageLimit;
+import com.rechain.dao.platform.storage.replica.Versioned;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package com.rechain.dao.user.spaces.space.lookup;
 
-import com.rechain.dao.platform.paging.Cursor;
-import com.rechain.dao.platform.paging.Page;
-import com.rechain.dao.platform.replica.ReplicaReads;
-import com.rechain.dao.platform.replica.Versioned;
-import com.rechain.dao.platform.replica.freshness.Freshness;
-import com.rechain.dao.platform.sql.Columns;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.freshness.Freshness;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.text.NameSearch;
 import com.rechain.dao.user.spaces.template.Joining;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.space.lookup;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.rechain.dao.platform.weight.WeightScale;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import com.rechain.dao.user.spaces.template.Joining;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package com.rechain.dao.user.identity.oidc.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.production.ProductionCheck.Finding;
-import com.rechain.dao.platform.production.ProductionCheck.Severity;
+import com.rechain.dao.platform.runtime.production.ProductionCheck.Finding;
+import com.rechain.dao.platform.runtime.production.ProductionCheck.Severity;
 import com.rechain.dao.test.fake.TestSettings;
 import java.util.HashMap;
 import java.util.List;

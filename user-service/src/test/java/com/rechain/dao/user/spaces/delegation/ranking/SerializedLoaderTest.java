@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.delegation.ranking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.Versioned;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

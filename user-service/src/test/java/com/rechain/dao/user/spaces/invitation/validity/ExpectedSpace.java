@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.invitation.validity;
 
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.roster.MembershipState;
 import java.util.ArrayList;
 import java.util.List;

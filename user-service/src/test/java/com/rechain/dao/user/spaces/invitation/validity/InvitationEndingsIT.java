@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.invitation.validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.platform.space.SpaceRole;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationState;

@@ -2,8 +2,8 @@ package com.rechain.dao.user.spaces.invitation.validity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.space.SpaceRole;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationEndReason;
 import com.rechain.dao.user.spaces.invitation.InvitationEnding;

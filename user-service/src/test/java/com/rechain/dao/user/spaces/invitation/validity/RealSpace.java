@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.invitation.validity;
 
-import com.rechain.dao.platform.space.SpaceRole;
-import com.rechain.dao.platform.sql.Sql;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationKind;

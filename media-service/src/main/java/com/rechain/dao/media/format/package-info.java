@@ -1,0 +1,4 @@
+@NullMarked
+package com.rechain.dao.media.format;
+
+import org.jspecify.annotations.NullMarked;

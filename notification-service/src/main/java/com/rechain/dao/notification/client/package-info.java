@@ -1,5 +1,0 @@
-/** Calls to the internal routes of proposal-service and voting-service. */
-@NullMarked
-package com.rechain.dao.notification.client;
-
-import org.jspecify.annotations.NullMarked;

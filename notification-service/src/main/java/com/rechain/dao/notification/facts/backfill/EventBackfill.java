@@ -1,0 +1,115 @@
+package com.rechain.dao.notification.facts.backfill;
+
+import com.rechain.dao.notification.facts.copy.Installation;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
+import com.rechain.dao.platform.runtime.failure.RemoteFailure;
+import com.rechain.dao.platform.runtime.failure.Unavailability;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.WebApplicationException;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs before an event is applied: checks whether it happened after the installation, and imports
+ * its space and proposal if they are missing.
+ */
+@ApplicationScoped
+public class EventBackfill {
+    private static final Logger LOG = Logger.getLogger(EventBackfill.class);
+    private static final int TRIES = 5;
+    private static final long FIRST_PAUSE_MILLIS = 100;
+    private static final long LONGEST_PAUSE_MILLIS = 2_000;
+    // These events tell everything about a space or proposal themselves.
+    private static final String SPACE_CREATED = "space.created.v1";
+    private static final String PROPOSAL_PUBLISHED = "proposal.published.v1";
+    // Only this service sends mails, so those requested before its first start still wait.
+    private static final String MAIL_REQUESTED = "mail.requested.v1";
+    // An older release of the other service answers 404, until it is replaced too.
+    private static final Set<Integer> PASSING = Set.of(404, 429, 502, 503, 504);
+
+    private final Installation installation;
+    private final SpaceBackfill spaces;
+    private final ProposalBackfill proposals;
+    private final EventPayloads payloads;
+
+    EventBackfill(
+            Installation installation,
+            SpaceBackfill spaces,
+            ProposalBackfill proposals,
+            EventPayloads payloads) {
+        this.installation = installation;
+        this.spaces = spaces;
+        this.proposals = proposals;
+        this.payloads = payloads;
+    }
+
+    /** The fields that tell what an event is about. */
+    record Subject(@Nullable UUID spaceId, @Nullable UUID proposalId) {}
+
+    /**
+     * Whether an event has to be applied. An event from before the installation has not: what it
+     * changed is read from the other services. Blocks while one of them is down, so that the order
+     * of events is kept.
+     */
+    public boolean isNews(ConsumerRecord<String, String> record) throws InterruptedException {
+        Event event;
+        Subject subject;
+        try {
+            event = Event.from(record);
+            subject = payloads.read(event, Subject.class);
+        } catch (PoisonEventException _) {
+            // It is reported when it is applied.
+            return true;
+        }
+        long pause = FIRST_PAUSE_MILLIS;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return isNews(event, subject);
+            } catch (RuntimeException e) {
+                if (attempt >= TRIES && !isOutage(e)) {
+                    LOG.errorf(
+                            e,
+                            "Failed to read what event %s (%s) is about; some people may not be told of it",
+                            event.id(),
+                            event.type());
+                    return true;
+                }
+                LOG.warnf(
+                        "Failed to read what event %s (%s) is about; will retry: %s",
+                        event.id(), event.type(), e);
+            }
+            TimeUnit.MILLISECONDS.sleep(pause);
+            pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+        }
+    }
+
+    private boolean isNews(Event event, Subject subject) {
+        if (event.type().equals(MAIL_REQUESTED)) {
+            return true;
+        }
+        if (!installation.isNews(event.occurredAt())) {
+            return false;
+        }
+        UUID spaceId = subject.spaceId();
+        if (spaceId != null && !event.type().equals(SPACE_CREATED)) {
+            spaces.learn(spaceId);
+        }
+        UUID proposalId = subject.proposalId();
+        if (proposalId != null && !event.type().equals(PROPOSAL_PUBLISHED)) {
+            proposals.learn(proposalId);
+        }
+        return true;
+    }
+
+    private static boolean isOutage(RuntimeException failure) {
+        return failure instanceof WebApplicationException answer
+                ? PASSING.contains(answer.getResponse().getStatus())
+                : RemoteFailure.isCauseOf(failure) || Unavailability.isCauseOf(failure);
+    }
+}

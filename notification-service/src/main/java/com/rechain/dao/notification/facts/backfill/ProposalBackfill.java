@@ -1,0 +1,107 @@
+package com.rechain.dao.notification.facts.backfill;
+
+import com.rechain.dao.notification.facts.client.ProposalServiceApi;
+import com.rechain.dao.notification.facts.client.ProposalServiceApi.VoteResponse;
+import com.rechain.dao.notification.facts.copy.EarlierProposal;
+import com.rechain.dao.notification.facts.copy.Installation;
+import com.rechain.dao.notification.facts.copy.Installation.VotesRead;
+import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.copy.Proposals;
+import com.rechain.dao.notification.facts.copy.ReminderTime;
+import com.rechain.dao.notification.facts.copy.VotePhase;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jspecify.annotations.Nullable;
+
+/** Reads proposals that were published before this service was installed. */
+@ApplicationScoped
+public class ProposalBackfill {
+    private static final int PAGE = 1_000;
+
+    private final ProposalServiceApi votes;
+    private final Proposals proposals;
+    private final Installation installation;
+
+    ProposalBackfill(
+            @RestClient ProposalServiceApi votes, Proposals proposals, Installation installation) {
+        this.votes = votes;
+        this.proposals = proposals;
+        this.installation = installation;
+    }
+
+    /**
+     * Makes sure that the proposal is known here, unless it is not published. Must not be called in
+     * a transaction. Throws if proposal-service does not respond.
+     */
+    public void learn(UUID proposalId) {
+        if (!proposals.isStored(proposalId)) {
+            proposals.add(earlier(votes.votes(List.of(proposalId.toString())).votes()));
+        }
+    }
+
+    /**
+     * Reads the next page of votes that are running. Instances may do this at the same time, and
+     * repeat a page after a crash.
+     *
+     * @return whether there are more
+     */
+    boolean readRunning() {
+        VotesRead read = installation.votesRead();
+        if (read.complete()) {
+            return false;
+        }
+        List<VoteResponse> page = votes.running(read.until(), PAGE).votes();
+        boolean more = page.size() == PAGE;
+        QuarkusTransaction.requiringNew()
+                .run(() -> {
+                    proposals.add(earlier(page));
+                    if (!page.isEmpty()) {
+                        installation.advanceVotes(page.getLast().proposalId());
+                    }
+                    if (!more) {
+                        installation.finishVotes();
+                    }
+                });
+        return more;
+    }
+
+    private List<EarlierProposal> earlier(List<VoteResponse> found) {
+        Instant installedAt = installation.instant();
+        return found.stream().map(vote -> earlier(vote, installedAt)).toList();
+    }
+
+    /**
+     * The proposal without what has happened since the installation: the events of that are still
+     * to come. A reminder that was due before is not caught up on.
+     */
+    static EarlierProposal earlier(VoteResponse vote, Instant installedAt) {
+        boolean over =
+                isBefore(vote.concludedAt(), installedAt)
+                        || isBefore(vote.canceledAt(), installedAt);
+        Instant startedAt = vote.startedAt();
+        VotePhase phase =
+                over ? VotePhase.OVER : startedAt == null ? VotePhase.PUBLISHED : VotePhase.OPEN;
+        Instant remindAt =
+                startedAt == null ? null : ReminderTime.of(startedAt, vote.endsAt(), startedAt);
+        boolean reminds = phase == VotePhase.OPEN && !isBefore(remindAt, installedAt);
+        return new EarlierProposal(
+                new KnownProposal(
+                        vote.proposalId(),
+                        vote.spaceId(),
+                        vote.authorId(),
+                        vote.number(),
+                        vote.title(),
+                        phase,
+                        startedAt,
+                        vote.endsAt()),
+                reminds ? remindAt : null);
+    }
+
+    private static boolean isBefore(@Nullable Instant instant, Instant other) {
+        return instant != null && instant.isBefore(other);
+    }
+}

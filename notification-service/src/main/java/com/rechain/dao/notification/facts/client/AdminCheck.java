@@ -1,0 +1,44 @@
+package com.rechain.dao.notification.facts.client;
+
+import com.rechain.dao.notification.NotificationProblem;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.space.SpaceLookup;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.problem.Problem;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Decides whether a user is an admin or owner of a space, as user-service says. */
+@ApplicationScoped
+public class AdminCheck {
+    private final UserServiceClient users;
+
+    AdminCheck(UserServiceClient users) {
+        this.users = users;
+    }
+
+    /**
+     * Why {@code userId} may not act as an admin of the space; empty if they may.
+     *
+     * @param forbidden the answer to those who see the space
+     * @param notFound the answer to those who must not learn that it exists
+     */
+    public Optional<Problem> refusal(
+            UUID spaceId, UUID userId, Problem forbidden, Problem notFound) {
+        return switch (users.membership(spaceId, userId)) {
+            case Membership.Member member when member.role().isOwnerOrAdmin() -> Optional.empty();
+            case Membership.Member _ -> Optional.of(forbidden);
+            case Membership.NotMember _ -> Optional.of(stranger(spaceId, forbidden, notFound));
+            case Membership.Unknown _ -> Optional.of(NotificationProblem.membershipUnknown());
+        };
+    }
+
+    private Problem stranger(UUID spaceId, Problem forbidden, Problem notFound) {
+        return switch (users.space(spaceId)) {
+            case SpaceLookup.Known known when !known.visibility().equals("PRIVATE") -> forbidden;
+            case SpaceLookup.Known _, SpaceLookup.NoSuchSpace _ -> notFound;
+            case SpaceLookup.Unknown _ -> NotificationProblem.membershipUnknown();
+        };
+    }
+}

@@ -1,0 +1,65 @@
+package com.rechain.dao.notification.facts.client;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a result document that mails show. Its numbers are decimal strings.
+ *
+ * @param system the voting system, such as {@code ranked-choice}
+ * @param scores in the order of the options
+ * @param winners the numbers of options, from 1; so is {@code tied}
+ * @param sealed why the totals of a secret vote were never decrypted; otherwise null
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record VoteResult(
+        String system,
+        String outcome,
+        Eligible eligible,
+        Cast cast,
+        List<Score> scores,
+        List<Integer> winners,
+        List<Integer> tied,
+        @Nullable String sealed,
+        @Nullable Approval approval,
+        @Nullable Election election) {
+
+    /**
+     * All who could have voted.
+     *
+     * @param represented how many had a delegate vote for them; null unless the quorum counts them
+     * @param proxyBallots the ballots of proxies who are not among the voters
+     * @param withdrawn the numbers of the candidates who have withdrawn
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Eligible(
+            String voters,
+            String weight,
+            @Nullable String represented,
+            @Nullable String proxyBallots,
+            @Nullable List<Integer> withdrawn) {}
+
+    /**
+     * The majority: {@code measured} of {@code whole} is compared with the fraction of the rule.
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Approval(
+            String base, String measured, String whole, String numerator, String denominator) {}
+
+    /** An election by approval, with the candidates of a second round if one follows. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Election(int seats, @Nullable List<Integer> secondRound) {}
+
+    /** Seats that stay empty for one reason. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record EmptySeats(String reason, int seats) {}
+
+    /** All who have voted. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Cast(String ballots, String weight) {}
+
+    /** What an option came to. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Score(int choice, String label, String score) {}
+}

@@ -1,0 +1,123 @@
+package com.rechain.dao.notification.facts.copy;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/** Stores who delegates weight to whom, so that delegates can be notified of changes. */
+@ApplicationScoped
+public class Delegations {
+    private static final String FIND =
+            """
+            SELECT delegate_id FROM delegation
+            WHERE space_id = ? AND delegator_id = ? AND scope = ?\
+            """;
+    private static final int CHUNK = 1_000;
+    private static final String ADD =
+            "INSERT INTO delegation (space_id, delegator_id, scope, delegate_id) VALUES ";
+    private static final String VALUES = "(?, ?, ?, ?)";
+    private static final String REMOVE =
+            "DELETE FROM delegation WHERE space_id = ? AND delegator_id = ? AND scope = ?";
+    private static final String FIND_ALL =
+            "SELECT delegate_id FROM delegation WHERE space_id = ? AND delegator_id = ?";
+    private static final String AMONG =
+            "SELECT space_id, delegator_id, delegate_id FROM delegation WHERE space_id IN ";
+    private static final String REMOVE_FROM =
+            "DELETE FROM delegation WHERE space_id = ? AND delegator_id = ?";
+    private static final String REMOVE_TO =
+            "DELETE FROM delegation WHERE space_id = ? AND delegate_id = ?";
+
+    private final Primary primary;
+
+    Delegations(Primary primary) {
+        this.primary = primary;
+    }
+
+    /** Who has become a delegate, and who is one no longer. */
+    public record Change(Set<UUID> given, Set<UUID> takenBack) {}
+
+    /** A member who delegates weight to another one. */
+    public record Delegation(UUID delegatorId, String scope, UUID delegateId) {}
+
+    /** A delegation in a space, for any scope. */
+    public record Edge(UUID spaceId, UUID delegatorId, UUID delegateId) {}
+
+    /** Those of one or more delegations that exist, and maybe others of the same people. */
+    public List<Edge> among(List<Edge> edges) {
+        Object[] spaces = edges.stream().map(Edge::spaceId).distinct().toArray();
+        Object[] delegators = edges.stream().map(Edge::delegatorId).distinct().toArray();
+        return primary.call(connection ->
+                Sql.of(AMONG)
+                        .add(Sql.marks(spaces.length), spaces)
+                        .add(" AND delegator_id IN " + Sql.marks(delegators.length), delegators)
+                        .list(
+                                connection,
+                                row ->
+                                        new Edge(
+                                                Columns.id(row, 1),
+                                                Columns.id(row, 2),
+                                                Columns.id(row, 3))));
+    }
+
+    /** Adds delegations that this service does not know yet. */
+    public void add(UUID spaceId, List<Delegation> delegations) {
+        for (int from = 0; from < delegations.size(); from += CHUNK) {
+            Sql insert = Sql.of(ADD);
+            String separator = "";
+            for (Delegation one :
+                    delegations.subList(from, Math.min(delegations.size(), from + CHUNK))) {
+                insert.add(separator)
+                        .add(VALUES, spaceId, one.delegatorId(), one.scope(), one.delegateId());
+                separator = ", ";
+            }
+            primary.call(insert::update);
+        }
+    }
+
+    /** Replaces the delegates that a member has for one scope. */
+    public Change replace(UUID spaceId, UUID delegatorId, String scope, Set<UUID> delegates) {
+        return primary.call(connection -> {
+            Set<UUID> before = find(connection, FIND, spaceId, delegatorId, scope);
+            Sql.of(REMOVE).with(spaceId, delegatorId, scope).update(connection);
+            add(
+                    spaceId,
+                    delegates.stream()
+                            .map(delegate -> new Delegation(delegatorId, scope, delegate))
+                            .toList());
+            return new Change(without(delegates, before), without(before, delegates));
+        });
+    }
+
+    /**
+     * Removes the delegations from and to a member who has left.
+     *
+     * @return those who had weight of this member
+     */
+    public Set<UUID> end(UUID spaceId, UUID memberId) {
+        return primary.call(connection -> {
+            Set<UUID> delegates = find(connection, FIND_ALL, spaceId, memberId);
+            Sql.of(REMOVE_FROM).with(spaceId, memberId).update(connection);
+            Sql.of(REMOVE_TO).with(spaceId, memberId).update(connection);
+            return delegates;
+        });
+    }
+
+    private static Set<UUID> find(Connection connection, String sql, Object... parameters)
+            throws SQLException {
+        return new HashSet<>(
+                Sql.of(sql).with(parameters).list(connection, row -> Columns.id(row, 1)));
+    }
+
+    private static Set<UUID> without(Set<UUID> all, Set<UUID> some) {
+        Set<UUID> rest = new HashSet<>(all);
+        rest.removeAll(some);
+        return rest;
+    }
+}

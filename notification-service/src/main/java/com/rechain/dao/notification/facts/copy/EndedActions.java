@@ -1,0 +1,34 @@
+package com.rechain.dao.notification.facts.copy;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.UUID;
+
+/** The proposals whose actions were carried out, were vetoed or have expired. */
+@ApplicationScoped
+public class EndedActions {
+    private static final String END = "UPDATE proposal SET actions_ended = TRUE WHERE id = ?";
+    private static final String ENDED =
+            "SELECT id FROM proposal WHERE actions_ended = TRUE AND id IN ";
+
+    private final Primary primary;
+
+    EndedActions(Primary primary) {
+        this.primary = primary;
+    }
+
+    public void add(UUID proposalId) {
+        primary.call(connection -> Sql.of(END).with(proposalId).update(connection));
+    }
+
+    /** Those of one or more proposals whose actions have ended. */
+    public List<UUID> among(List<UUID> proposalIds) {
+        return primary.call(connection ->
+                Sql.of(ENDED)
+                        .add(Sql.marks(proposalIds.size()), proposalIds.toArray())
+                        .list(connection, row -> Columns.id(row, 1)));
+    }
+}

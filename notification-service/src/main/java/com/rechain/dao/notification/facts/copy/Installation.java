@@ -1,0 +1,84 @@
+package com.rechain.dao.notification.facts.copy;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores when this service was installed, and how much older data it has imported. Only later
+ * events lead to notifications.
+ */
+@ApplicationScoped
+public class Installation {
+    private static final String READ_UNTIL =
+            "SELECT votes_read_until, votes_read FROM installation WHERE id = 1";
+    // Another instance can be further.
+    private static final String ADVANCE =
+            """
+            UPDATE installation SET votes_read_until = ?
+            WHERE id = 1 AND (votes_read_until IS NULL OR votes_read_until < ?)\
+            """;
+    private static final String FINISH = "UPDATE installation SET votes_read = TRUE WHERE id = 1";
+
+    private final Primary primary;
+    private volatile @Nullable Instant installedAt;
+
+    Installation(Primary primary) {
+        this.primary = primary;
+    }
+
+    /**
+     * How far the votes have been read that were running at the installation.
+     *
+     * @param until the id of the last one; null before the first page
+     * @param complete whether there are no more
+     */
+    public record VotesRead(@Nullable UUID until, boolean complete) {}
+
+    /** When this service was installed. */
+    public Instant instant() {
+        Instant since = installedAt;
+        if (since == null) {
+            since = read();
+            installedAt = since;
+        }
+        return since;
+    }
+
+    /** Whether something that happened at {@code instant} is news. */
+    public boolean isNews(Instant instant) {
+        return !instant.isBefore(instant());
+    }
+
+    public VotesRead votesRead() {
+        return primary.call(connection ->
+                        Sql.of(READ_UNTIL)
+                                .first(
+                                        connection,
+                                        row ->
+                                                new VotesRead(
+                                                        Columns.idOrNull(row, 1),
+                                                        row.getBoolean(2))))
+                .orElseThrow();
+    }
+
+    /** Notes that the votes are read up to the one with the id {@code last}. */
+    public void advanceVotes(UUID last) {
+        primary.call(connection -> Sql.of(ADVANCE).with(last, last).update(connection));
+    }
+
+    public void finishVotes() {
+        primary.call(connection -> Sql.of(FINISH).update(connection));
+    }
+
+    private Instant read() {
+        return primary.call(connection ->
+                        Sql.of("SELECT installed_at FROM installation WHERE id = 1")
+                                .first(connection, row -> Columns.instant(row, 1)))
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,96 @@
+package com.rechain.dao.notification.facts.copy;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * The members of spaces and their roles, in the current transaction. Of spaces that are older than
+ * this service, plain members may be missing.
+ */
+@ApplicationScoped
+public class Members {
+    private static final int CHUNK = 1_000;
+    private static final String ADD =
+            "INSERT IGNORE INTO member (space_id, account_id, role, active) VALUES ";
+    private static final String VALUES = "(?, ?, ?, ?)";
+    private static final String CHANGE =
+            "UPDATE member SET role = ?, active = ? WHERE space_id = ? AND account_id = ?";
+    private static final String WITH_ROLE =
+            "SELECT account_id FROM member WHERE space_id = ? AND active = TRUE AND role IN ";
+    private static final String DEPARTED =
+            "SELECT account_id FROM member WHERE active = FALSE AND space_id = ? AND account_id IN ";
+
+    private final Primary primary;
+
+    Members(Primary primary) {
+        this.primary = primary;
+    }
+
+    /** A current or former member of a space. */
+    public record Member(UUID accountId, String role, boolean active) {}
+
+    /** Stores a membership as it is now. */
+    public void store(UUID spaceId, UUID accountId, String role, boolean active) {
+        primary.call(connection -> {
+            Sql.of(ADD).add(VALUES, spaceId, accountId, role, active).update(connection);
+            return Sql.of(CHANGE).with(role, active, spaceId, accountId).update(connection);
+        });
+    }
+
+    /** Adds members of a space. Those that are known here stay as they are. */
+    public void add(UUID spaceId, List<Member> members) {
+        for (int from = 0; from < members.size(); from += CHUNK) {
+            Sql insert = Sql.of(ADD);
+            String separator = "";
+            for (Member member : members.subList(from, Math.min(members.size(), from + CHUNK))) {
+                insert.add(separator)
+                        .add(VALUES, spaceId, member.accountId(), member.role(), member.active());
+                separator = ", ";
+            }
+            primary.call(insert::update);
+        }
+    }
+
+    /** The admins and owners of the space. */
+    public List<UUID> admins(UUID spaceId) {
+        return find(SpaceRole::isOwnerOrAdmin, spaceId);
+    }
+
+    /** Those who may moderate the space. */
+    public List<UUID> moderators(UUID spaceId) {
+        return find(SpaceRole::moderates, spaceId);
+    }
+
+    /** Those of {@code accountIds} who have not left the space. */
+    public List<UUID> withoutDeparted(UUID spaceId, Collection<UUID> accountIds) {
+        if (accountIds.isEmpty()) {
+            return List.of();
+        }
+        Set<UUID> departed =
+                new HashSet<>(
+                        primary.call(connection ->
+                                Sql.of(DEPARTED)
+                                        .with(spaceId)
+                                        .add(Sql.marks(accountIds.size()), accountIds.toArray())
+                                        .list(connection, row -> Columns.id(row, 1))));
+        return accountIds.stream().filter(id -> !departed.contains(id)).toList();
+    }
+
+    private List<UUID> find(Predicate<SpaceRole> which, UUID spaceId) {
+        Object[] roles = SpaceRole.ascending().stream().filter(which).toArray();
+        return primary.call(connection ->
+                Sql.of(WITH_ROLE)
+                        .with(spaceId)
+                        .add(Sql.marks(roles.length), roles)
+                        .list(connection, row -> Columns.id(row, 1)));
+    }
+}

@@ -1,0 +1,50 @@
+package com.rechain.dao.notification.facts.copy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Computes when the reminder of a vote is due. */
+public final class ReminderTime {
+    private static final Duration MAX_BEFORE_END = Duration.ofHours(24);
+    private static final Duration MIN_AFTER_OPENING = Duration.ofMinutes(20);
+    private static final Duration MIN_APART = Duration.ofHours(1);
+
+    private ReminderTime() {}
+
+    /**
+     * The time when a third of the vote is left, or a day if that is less. Null if that would be
+     * right after the opening, as in votes of less than half an hour.
+     *
+     * @param announcedAt when people were told that the vote has begun
+     */
+    public static @Nullable Instant of(Instant startedAt, Instant endsAt, Instant announcedAt) {
+        Duration third =
+                Duration.between(startedAt, endsAt).dividedBy(3).truncatedTo(ChronoUnit.SECONDS);
+        Instant due = endsAt.minus(third.compareTo(MAX_BEFORE_END) < 0 ? third : MAX_BEFORE_END);
+        return due.isBefore(announcedAt.plus(MIN_AFTER_OPENING)) ? null : due;
+    }
+
+    /**
+     * The first time at which anyone is reminded. Those who read reminders in their daily summary
+     * need a whole day, or the vote could be over before their next summary.
+     */
+    static @Nullable Instant first(Instant startedAt, Instant endsAt, Instant announcedAt) {
+        Instant others = of(startedAt, endsAt, announcedAt);
+        Instant summaries = endsAt.minus(MAX_BEFORE_END);
+        boolean isEarlier =
+                others != null
+                        && summaries.isAfter(announcedAt)
+                        && summaries.plus(MIN_APART).isBefore(others);
+        return isEarlier ? summaries : others;
+    }
+
+    /** When those are reminded who read no summary; empty if that is not after {@code now}. */
+    public static Optional<Instant> ahead(KnownProposal proposal, Instant now) {
+        return Optional.ofNullable(proposal.startedAt())
+                .map(startedAt -> of(startedAt, proposal.endsAt(), startedAt))
+                .filter(now::isBefore);
+    }
+}

@@ -1,0 +1,55 @@
+package com.rechain.dao.notification.facts.copy;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The time zones in which the votes of spaces end, for those spaces that have chosen one. */
+@ApplicationScoped
+public class SpaceTimeZones {
+    private static final String ADD =
+            "INSERT IGNORE INTO space_clock (space_id, version, time_zone) VALUES (?, ?, ?)";
+    private static final String CHANGE =
+            "UPDATE space_clock SET version = ?, time_zone = ? WHERE space_id = ? AND version < ?";
+    private static final String FIND =
+            "SELECT space_id, time_zone FROM space_clock WHERE time_zone IS NOT NULL AND space_id IN ";
+
+    private final Primary primary;
+
+    SpaceTimeZones(Primary primary) {
+        this.primary = primary;
+    }
+
+    /** Stores the time zone of a space, unless that of a newer version is stored. */
+    public void store(UUID spaceId, long version, @Nullable String timeZone) {
+        primary.call(connection -> {
+            Sql.of(ADD).with(spaceId, version, timeZone).update(connection);
+            return Sql.of(CHANGE).with(version, timeZone, spaceId, version).update(connection);
+        });
+    }
+
+    /** The time zones of those of the spaces that have one, by the id of the space. */
+    public Map<UUID, String> timeZones(Collection<UUID> spaceIds) {
+        if (spaceIds.isEmpty()) {
+            return Map.of();
+        }
+        List<Map.Entry<UUID, String>> found =
+                primary.call(connection ->
+                        Sql.of(FIND)
+                                .add(Sql.marks(spaceIds.size()), spaceIds.toArray())
+                                .list(
+                                        connection,
+                                        row ->
+                                                Map.entry(
+                                                        Columns.id(row, "space_id"),
+                                                        row.getString("time_zone"))));
+        return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

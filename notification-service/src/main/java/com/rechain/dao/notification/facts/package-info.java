@@ -1,0 +1,4 @@
+@NullMarked
+package com.rechain.dao.notification.facts;
+
+import org.jspecify.annotations.NullMarked;

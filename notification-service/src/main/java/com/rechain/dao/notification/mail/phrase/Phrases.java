@@ -1,0 +1,88 @@
+package com.rechain.dao.notification.mail.phrase;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.text.Bidi;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Texts by language and key, from {@code phrases/<language>.properties}. A text can have places for
+ * values, such as <code>{space}</code>. It is plain text: templates escape it for HTML.
+ */
+@ApplicationScoped
+public class Phrases {
+    private static final Pattern PLACE = Pattern.compile("\\{(\\w+)}");
+    // Keep a value of the other direction together, and the text around it in order (UAX #9).
+    private static final String ISOLATE = "\u2068";
+    private static final String END_OF_ISOLATE = "\u2069";
+
+    private final Map<Language, Properties> texts = new EnumMap<>(Language.class);
+
+    public Phrases() {
+        for (Language language : Language.values()) {
+            texts.put(language, load(language));
+        }
+    }
+
+    /** Whether there is a text with this key. All languages have the same keys. */
+    public boolean has(String key) {
+        return of(Language.EN).containsKey(key);
+    }
+
+    /** The text with this key, with {@code values} in their places. */
+    public String text(Language language, String key, Map<String, String> values) {
+        String text = of(language).getProperty(key);
+        if (text == null) {
+            throw new IllegalArgumentException("No text " + key + " in " + language);
+        }
+        return PLACE.matcher(text)
+                .replaceAll(place ->
+                        Matcher.quoteReplacement(
+                                isolated(language, values.getOrDefault(place.group(1), ""))));
+    }
+
+    /** The text with this key, which has no places. */
+    public String text(Language language, String key) {
+        return text(language, key, Map.of());
+    }
+
+    /** All texts of a language. */
+    Properties of(Language language) {
+        Properties found = texts.get(language);
+        if (found == null) {
+            throw new IllegalArgumentException("No texts in " + language);
+        }
+        return found;
+    }
+
+    /** The value, marked so that it keeps its own direction inside a text. */
+    public static String isolated(Language language, String value) {
+        char[] characters = value.toCharArray();
+        boolean mixed =
+                language.isRightToLeft() || Bidi.requiresBidi(characters, 0, characters.length);
+        return mixed && !value.isEmpty() ? ISOLATE + value + END_OF_ISOLATE : value;
+    }
+
+    private static Properties load(Language language) {
+        String file = "/phrases/" + language.code() + ".properties";
+        Properties loaded = new Properties();
+        try (InputStream in = Phrases.class.getResourceAsStream(file)) {
+            if (in == null) {
+                throw new IllegalStateException("There is no file " + file);
+            }
+            loaded.load(new InputStreamReader(in, UTF_8));
+            return loaded;
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read " + file, e);
+        }
+    }
+}

@@ -1,4 +1,0 @@
-package com.rechain.dao.notification.mail.result;
-
-/** An option with its score, as a mail shows it. */
-public record ScoreLine(String label, String score, boolean won) {}

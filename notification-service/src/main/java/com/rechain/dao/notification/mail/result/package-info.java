@@ -1,5 +1,0 @@
-/** Puts the certified result of a vote into words and numbers, for every voting system. */
-@NullMarked
-package com.rechain.dao.notification.mail.result;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,21 @@
+package com.rechain.dao.notification.mail.unsubscribe;
+
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the link in a mail unsubscribes from.
+ *
+ * @param readerId the reader's account, or without one the hash of the address
+ * @param kind the kind of news in the mail; null if it had several
+ * @param language the language of the mail, and of the page
+ */
+public record Subscription(
+        UUID readerId, boolean hasAccount, @Nullable NotificationKind kind, Language language) {
+    /** That of an account. */
+    public Subscription(UUID accountId, @Nullable NotificationKind kind, Language language) {
+        this(accountId, true, kind, language);
+    }
+}

@@ -1,0 +1,116 @@
+package com.rechain.dao.notification.mail.unsubscribe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.runtime.InternalConfig;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.UUID;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes and reads the links that unsubscribe from mails. A link contains its {@link Subscription}
+ * and a signature, so nothing is stored, and a link works as long as its mail exists.
+ */
+@ApplicationScoped
+public class UnsubscribeLinks {
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final int SIGNATURE = 16;
+    private static final String SEPARATOR = " ";
+    private static final String ADDRESS = "@";
+    private static final String SEVERAL_KINDS = "*";
+
+    private final String publicUrl;
+    private final SecretKeySpec key;
+
+    /**
+     * @param secret signs the links; by default it is derived from the internal secret
+     */
+    UnsubscribeLinks(
+            @ConfigProperty(name = "dao.public-url") String publicUrl,
+            @ConfigProperty(name = "dao.unsubscribe.secret") Optional<String> secret,
+            InternalConfig internal) {
+        this.publicUrl = publicUrl.replaceAll("/+$", "");
+        String source = secret.or(internal::secret).orElse("");
+        this.key =
+                new SecretKeySpec(
+                        mac(
+                                new SecretKeySpec(("dao:" + source).getBytes(UTF_8), ALGORITHM),
+                                "dao-unsubscribe".getBytes(UTF_8)),
+                        ALGORITHM);
+    }
+
+    /** The address of the page for {@code subscription}. */
+    public String url(Subscription subscription) {
+        return publicUrl + "/unsubscribe/" + token(subscription);
+    }
+
+    String token(Subscription subscription) {
+        NotificationKind kind = subscription.kind();
+        String content =
+                String.join(
+                        SEPARATOR,
+                        (subscription.hasAccount() ? "" : ADDRESS) + subscription.readerId(),
+                        kind == null ? SEVERAL_KINDS : kind.name(),
+                        subscription.language().name());
+        byte[] text = content.getBytes(UTF_8);
+        byte[] signed = Arrays.copyOf(signature(text), SIGNATURE + text.length);
+        System.arraycopy(text, 0, signed, SIGNATURE, text.length);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
+    }
+
+    /** The subscription of a token; empty if the token was not made here. */
+    Optional<Subscription> read(String token) {
+        byte[] signed;
+        try {
+            signed = Base64.getUrlDecoder().decode(token);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+        if (signed.length <= SIGNATURE) {
+            return Optional.empty();
+        }
+        byte[] text = Arrays.copyOfRange(signed, SIGNATURE, signed.length);
+        byte[] signature = Arrays.copyOf(signed, SIGNATURE);
+        return MessageDigest.isEqual(signature, signature(text))
+                ? Optional.of(subscription(new String(text, UTF_8)))
+                : Optional.empty();
+    }
+
+    private static Subscription subscription(String content) {
+        String[] parts = content.split(SEPARATOR, -1);
+        return new Subscription(
+                UUID.fromString(parts[0].replace(ADDRESS, "")),
+                !parts[0].startsWith(ADDRESS),
+                kind(parts[1]),
+                Language.valueOf(parts[2]));
+    }
+
+    private static @Nullable NotificationKind kind(String name) {
+        return name.equals(SEVERAL_KINDS) ? null : NotificationKind.valueOf(name);
+    }
+
+    private byte[] signature(byte[] text) {
+        return Arrays.copyOf(mac(key, text), SIGNATURE);
+    }
+
+    private static byte[] mac(SecretKeySpec key, byte[] text) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(key);
+            return mac.doFinal(text);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(
+                    "Failed to sign, although every JDK has HMAC-SHA256", e);
+        }
+    }
+}

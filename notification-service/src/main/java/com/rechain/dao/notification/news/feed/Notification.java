@@ -1,0 +1,35 @@
+package com.rechain.dao.notification.news.feed;
+
+import com.rechain.dao.notification.facts.copy.SpaceName;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link NotificationEvent} as it is stored for one recipient.
+ *
+ * @param shownAt when the app began to show it; null if it does not
+ * @param mailId the mail that it is in; null if it is in none
+ * @param knownSpaceName the name under which the reader last saw the space; null for members
+ */
+public record Notification(
+        UUID id,
+        UUID accountId,
+        NotificationEvent news,
+        Instant createdAt,
+        @Nullable Instant shownAt,
+        @Nullable Instant readAt,
+        @Nullable UUID mailId,
+        @Nullable String knownSpaceName) {
+    /** The name of the space that its reader may learn. */
+    public @Nullable String spaceName(@Nullable SpaceName present) {
+        return knownSpaceName != null || present == null ? knownSpaceName : present.name();
+    }
+
+    /** The same as another kind of news. */
+    public Notification as(NotificationKind kind) {
+        return new Notification(
+                id, accountId, news.as(kind), createdAt, shownAt, readAt, mailId, knownSpaceName);
+    }
+}

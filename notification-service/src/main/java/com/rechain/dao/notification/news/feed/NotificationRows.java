@@ -1,0 +1,248 @@
+package com.rechain.dao.notification.news.feed;
+
+import com.rechain.dao.notification.facts.copy.VotePhase;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The SQL of notifications. */
+final class NotificationRows {
+    private static final String COLUMNS =
+            """
+            SELECT id, account_id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant, reason, link_id,
+                value_before, value_after, created_at, shown_at, read_at, mail_id,
+                (SELECT known.name FROM known_space_name known
+                    WHERE known.account_id = notification.account_id AND known.space_id = notification.space_id) AS known_space_name
+            FROM notification\
+            """;
+
+    private static final String WITH_CONTEXT =
+            """
+            SELECT page.*, space.name AS space_name, proposal.title, proposal.ends_at, proposal.phase, (%s) AS unread
+            FROM (\
+            """;
+    private static final String OF_PAGE =
+            """
+             LEFT JOIN space ON space.id = page.space_id LEFT JOIN proposal ON proposal.id = page.proposal_id
+            ORDER BY page.shown_at DESC, page.id DESC\
+            """;
+    // IGNORE hides a duplicate key: this person has been told already.
+    private static final String ADD =
+            """
+            INSERT IGNORE INTO notification (account_id, id, kind, subject_id, space_id, proposal_id, comment_id, actor_id,
+                variant, reason, link_id, value_before, value_after, created_at, shown_at, mail_at)
+            VALUES \
+            """;
+    private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String UNREAD =
+            """
+            SELECT COUNT(*) FROM (SELECT 1 FROM notification
+            WHERE account_id = ? AND read_at IS NULL AND shown_at <= ? LIMIT ?) AS unread\
+            """;
+    private static final String READ =
+            """
+            UPDATE notification SET read_at = ?
+            WHERE account_id = ? AND read_at IS NULL AND shown_at <= ?\
+            """;
+
+    private static final String SHOW_WAITING =
+            "UPDATE notification SET shown_at = ? WHERE shown_at = ? AND account_id IN ";
+    private static final String MAIL_WAITING =
+            "UPDATE notification SET mail_at = ? WHERE mail_at = ? AND account_id IN ";
+    // A time of null changes nothing, because no comparison with it holds.
+    private static final String ADVANCE =
+            """
+            UPDATE notification SET shown_at = IF(shown_at IS NULL OR shown_at > ?, ?, shown_at),
+                mail_at = IF(mail_id IS NULL AND (mail_at IS NULL OR mail_at > ?), ?, mail_at)
+            WHERE account_id = ? AND kind = ? AND subject_id = ?\
+            """;
+    private static final String TOLD =
+            "SELECT account_id FROM notification WHERE kind = ? AND subject_id = ? AND account_id IN ";
+
+    /** Stands in {@code shown_at} and {@code mail_at} for the next daily summary. */
+    static final Instant NEXT_SUMMARY = Instant.parse("9999-12-31T00:00:00Z");
+
+    private static final int MAX_UNREAD = 100;
+
+    private NotificationRows() {}
+
+    /** A row to add. */
+    record NewRow(UUID accountId, UUID id, @Nullable Instant shownAt, @Nullable Instant mailAt) {
+        boolean waitsForSummary() {
+            return NEXT_SUMMARY.equals(shownAt) || NEXT_SUMMARY.equals(mailAt);
+        }
+    }
+
+    /**
+     * Adds {@code news} for these people, except for those who have it. Returns how many got it.
+     */
+    static int add(Connection connection, NotificationEvent news, List<NewRow> rows, Instant now)
+            throws SQLException {
+        Sql insert = Sql.of(ADD);
+        ChangedValue change = news.change();
+        String separator = "";
+        for (NewRow row : rows) {
+            insert.add(separator).add(VALUES);
+            insert.with(row.accountId(), row.id(), news.kind(), news.subjectId())
+                    .with(news.spaceId(), news.proposalId(), news.commentId(), news.actorId())
+                    .with(news.variant(), news.reason(), news.linkId())
+                    .with(
+                            change == null ? null : change.before(),
+                            change == null ? null : change.after())
+                    .with(now, row.shownAt(), row.mailAt());
+            separator = ", ";
+        }
+        return insert.update(connection);
+    }
+
+    /** Moves a stored notification to the times of {@code row}, where those are earlier. */
+    static int advance(Connection connection, NewRow row, NotificationKind kind, UUID subjectId)
+            throws SQLException {
+        return Sql.of(ADVANCE)
+                .with(row.shownAt(), row.shownAt(), row.mailAt(), row.mailAt())
+                .with(row.accountId(), kind, subjectId)
+                .update(connection);
+    }
+
+    /**
+     * A notification with what its view needs.
+     *
+     * @param spaceName null if the space is not stored here
+     * @param unread how many of all the person's notifications are unread
+     */
+    record Shown(
+            Notification notification,
+            @Nullable String spaceName,
+            @Nullable String title,
+            @Nullable Instant endsAt,
+            boolean voteOver,
+            int unread) {}
+
+    /**
+     * The notifications that the app shows at {@code now}, the newest first, and before a position
+     * in the list.
+     */
+    static List<Shown> page(
+            Connection connection,
+            UUID accountId,
+            boolean unreadOnly,
+            Instant shownAt,
+            @Nullable UUID before,
+            int limit,
+            Instant now)
+            throws SQLException {
+        Sql select = Sql.of(COLUMNS).where("account_id = ?", accountId);
+        select.where("shown_at <= ?", shownAt);
+        if (before != null) {
+            select.where("(shown_at < ? OR id < ?)", shownAt, before);
+        }
+        if (unreadOnly) {
+            select.where("read_at IS NULL");
+        }
+        return Sql.of(WITH_CONTEXT.formatted(UNREAD))
+                .with(accountId, now, MAX_UNREAD)
+                .add(select.add(" ORDER BY shown_at DESC, id DESC LIMIT ?", limit))
+                .add(") AS page")
+                .add(OF_PAGE)
+                .list(
+                        connection,
+                        row ->
+                                new Shown(
+                                        notification(row),
+                                        row.getString("space_name"),
+                                        row.getString("title"),
+                                        Columns.instantOrNull(row, "ends_at"),
+                                        VotePhase.OVER.name().equals(row.getString("phase")),
+                                        row.getInt("unread")));
+    }
+
+    /** How many are shown and unread, counted up to a hundred. */
+    static int unread(Connection connection, UUID accountId, Instant now) throws SQLException {
+        return Sql.of(UNREAD)
+                .with(accountId, now, MAX_UNREAD)
+                .first(connection, row -> row.getInt(1))
+                .orElse(0);
+    }
+
+    /** Shows and mails from now on what waits for the daily summaries of these people. */
+    static void endWaiting(Connection connection, Collection<UUID> accountIds, Instant now)
+            throws SQLException {
+        for (String sql : List.of(SHOW_WAITING, MAIL_WAITING)) {
+            Sql.of(sql)
+                    .with(now, NEXT_SUMMARY)
+                    .add(Sql.marks(accountIds.size()), accountIds.toArray())
+                    .update(connection);
+        }
+    }
+
+    static int markRead(Connection connection, UUID accountId, Collection<UUID> ids, Instant now)
+            throws SQLException {
+        return Sql.of(READ)
+                .with(now, accountId, now)
+                .add(" AND id IN ")
+                .add(Sql.marks(ids.size()), ids.toArray())
+                .update(connection);
+    }
+
+    static int markReadUntil(Connection connection, UUID accountId, Instant until, Instant now)
+            throws SQLException {
+        return Sql.of(READ).with(now, accountId, until).update(connection);
+    }
+
+    static List<Notification> inMails(Connection connection, Collection<UUID> mailIds)
+            throws SQLException {
+        return Sql.of(COLUMNS)
+                .where("mail_id IN ")
+                .add(Sql.marks(mailIds.size()), mailIds.toArray())
+                .add(" ORDER BY created_at, id")
+                .list(connection, NotificationRows::notification);
+    }
+
+    static Set<UUID> told(
+            Connection connection,
+            Collection<UUID> accountIds,
+            NotificationKind kind,
+            UUID subjectId)
+            throws SQLException {
+        return new HashSet<>(
+                Sql.of(TOLD)
+                        .with(kind, subjectId)
+                        .add(Sql.marks(accountIds.size()), accountIds.toArray())
+                        .list(connection, row -> Columns.id(row, 1)));
+    }
+
+    private static Notification notification(ResultSet row) throws SQLException {
+        String variant = row.getString("variant");
+        NotificationEvent news =
+                new NotificationEvent(
+                        NotificationKind.valueOf(row.getString("kind")),
+                        Columns.id(row, "subject_id"),
+                        Columns.idOrNull(row, "space_id"),
+                        Columns.idOrNull(row, "proposal_id"),
+                        Columns.idOrNull(row, "comment_id"),
+                        Columns.idOrNull(row, "actor_id"),
+                        variant == null ? null : Variant.valueOf(variant),
+                        row.getString("reason"),
+                        Columns.idOrNull(row, "link_id"),
+                        ChangedValue.read(row));
+        return new Notification(
+                Columns.id(row, "id"),
+                Columns.id(row, "account_id"),
+                news,
+                Columns.instant(row, "created_at"),
+                Columns.instantOrNull(row, "shown_at"),
+                Columns.instantOrNull(row, "read_at"),
+                Columns.idOrNull(row, "mail_id"),
+                row.getString("known_space_name"));
+    }
+}

@@ -1,0 +1,163 @@
+package com.rechain.dao.notification.news.feed;
+
+import com.rechain.dao.notification.NotificationConfig;
+import com.rechain.dao.notification.news.feed.NotificationRows.NewRow;
+import com.rechain.dao.notification.news.preference.ChannelTimings;
+import com.rechain.dao.notification.news.preference.DailySummaries;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.notification.news.preference.Preferences;
+import com.rechain.dao.notification.news.preference.Timing;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
+import com.rechain.dao.platform.storage.sql.Primary;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the notifications of an event, by the preferences of each recipient. */
+@ApplicationScoped
+public class Notifications {
+    private static final int SUMMARIES_AT_ONCE = 500;
+
+    private final Primary primary;
+    private final Preferences preferences;
+    private final DailySummaries summaries;
+    private final NotificationConfig config;
+    private final ExpiredRows oldRows;
+    private final MeterRegistry metrics;
+    private final Clock clock;
+
+    Notifications(
+            Primary primary,
+            Preferences preferences,
+            DailySummaries summaries,
+            NotificationConfig config,
+            ExpiredRows oldRows,
+            MeterRegistry metrics,
+            Clock clock) {
+        this.primary = primary;
+        this.preferences = preferences;
+        this.summaries = summaries;
+        this.config = config;
+        this.oldRows = oldRows;
+        this.metrics = metrics;
+        this.clock = clock;
+    }
+
+    /**
+     * Tells these people in the current transaction, as they prefer it. The actor is skipped, and
+     * so are those who have been told of this subject before.
+     */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void tell(NotificationEvent news, Collection<UUID> accountIds) {
+        Instant now = clock.instant();
+        Map<UUID, ChannelTimings> timings = preferences.of(accountIds, news.kind(), news.spaceId());
+        List<NewRow> rows = new ArrayList<>();
+        // In the order of the key, so that two transactions cannot block each other.
+        accountIds.stream()
+                .distinct()
+                .filter(account -> !account.equals(news.actorId()))
+                .sorted()
+                .map(account -> row(account, Objects.requireNonNull(timings.get(account)), now))
+                .filter(row -> row.shownAt() != null || row.mailAt() != null)
+                .forEach(rows::add);
+        if (!rows.isEmpty()) {
+            summaries.await(
+                    rows.stream().filter(NewRow::waitsForSummary).map(NewRow::accountId).toList());
+            int told =
+                    primary.call(connection -> NotificationRows.add(connection, news, rows, now));
+            metrics.counter("dao.notifications", "kind", news.kind().name()).increment(told);
+        }
+    }
+
+    /**
+     * Tells these people like {@link #tell}. Those who have the same subject as news of the kind
+     * {@code other} keep that one notification, and get it by the more urgent of both preferences.
+     */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void tellOrAdvance(
+            NotificationEvent news, Collection<UUID> accountIds, NotificationKind other) {
+        if (accountIds.isEmpty()) {
+            return;
+        }
+        Set<UUID> told =
+                primary.call(connection ->
+                        NotificationRows.told(connection, accountIds, other, news.subjectId()));
+        preferences
+                .of(told, news.kind(), news.spaceId())
+                .forEach((account, timings) -> {
+                    NewRow row = row(account, timings, clock.instant());
+                    summaries.await(row.waitsForSummary() ? List.of(account) : List.of());
+                    primary.call(connection ->
+                            NotificationRows.advance(connection, row, other, news.subjectId()));
+                });
+        tell(news, accountIds.stream().filter(account -> !told.contains(account)).toList());
+    }
+
+    private static NewRow row(UUID account, ChannelTimings timings, Instant now) {
+        return new NewRow(
+                account, Ids.next(), toldAt(timings.app(), now), toldAt(timings.mail(), now));
+    }
+
+    private static @Nullable Instant toldAt(Timing timing, Instant now) {
+        return switch (timing) {
+            case AT_ONCE -> now;
+            case DAILY -> NotificationRows.NEXT_SUMMARY;
+            case NEVER -> null;
+        };
+    }
+
+    /** Tells some people what waits for their daily summary, if it is due. Returns how many. */
+    @Transactional
+    public int tellSummaries() {
+        List<UUID> people = summaries.takeDue(SUMMARIES_AT_ONCE);
+        if (!people.isEmpty()) {
+            Instant now = clock.instant();
+            primary.call(connection -> {
+                NotificationRows.endWaiting(connection, people, now);
+                return people;
+            });
+        }
+        return people.size();
+    }
+
+    /** What is in these mails, the oldest first. */
+    public List<Notification> inMails(Collection<UUID> mailIds) {
+        return mailIds.isEmpty()
+                ? List.of()
+                : primary.call(connection -> NotificationRows.inMails(connection, mailIds));
+    }
+
+    /** Marks these notifications of a person as read. */
+    @Transactional
+    void markRead(UUID accountId, Collection<UUID> ids) {
+        Instant now = clock.instant();
+        primary.call(connection -> NotificationRows.markRead(connection, accountId, ids, now));
+    }
+
+    /** Marks all notifications of a person as read that the app showed at {@code until}. */
+    @Transactional
+    void markReadUntil(UUID accountId, Instant until) {
+        Instant now = clock.instant();
+        Instant last = until.isBefore(now) ? until : now;
+        primary.call(
+                connection -> NotificationRows.markReadUntil(connection, accountId, last, now));
+    }
+
+    @Scheduled(every = "1h", delayed = "12m")
+    void purge() throws SQLException {
+        oldRows.delete("notification", "created_at", config.kept());
+    }
+}

@@ -1,0 +1,125 @@
+package com.rechain.dao.notification.news.preference;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Stores who has notifications waiting for a daily summary, and when it is due. */
+@ApplicationScoped
+public class DailySummaries {
+    private static final String ADD =
+            "INSERT IGNORE INTO summary (account_id, due_at, planned) VALUES ";
+    private static final String VALUES = "(?, ?, FALSE)";
+    private static final String UNPLANNED =
+            """
+            SELECT summary.account_id, summary.due_at, preference_set.summary_hour
+            FROM summary LEFT JOIN preference_set ON preference_set.account_id = summary.account_id
+            WHERE summary.planned = FALSE ORDER BY summary.due_at LIMIT ?\
+            """;
+    private static final String PLAN =
+            "UPDATE summary SET due_at = ?, planned = TRUE WHERE planned = FALSE AND account_id IN ";
+    private static final String PLAN_AGAIN =
+            "UPDATE summary SET due_at = ?, planned = FALSE WHERE account_id = ?";
+    private static final String DUE =
+            """
+            SELECT account_id FROM summary WHERE planned = TRUE AND due_at <= ?
+            ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED\
+            """;
+    private static final String ANY_DUE =
+            "SELECT 1 FROM summary WHERE planned = FALSE OR (planned = TRUE AND due_at <= ?)";
+    private static final String REMOVE = "DELETE FROM summary WHERE account_id IN ";
+
+    private final Primary primary;
+    private final Clock clock;
+
+    DailySummaries(Primary primary, Clock clock) {
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /**
+     * A person for whom news waits.
+     *
+     * @param hour the hour that the person has chosen; null for the default
+     */
+    public record Waiting(UUID accountId, Instant since, @Nullable Integer hour) {}
+
+    /**
+     * Notes that news waits for these people. Call this before the news is stored, with the people
+     * in the order of their ids. Then no summary is told between the two.
+     */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void await(Collection<UUID> accountIds) {
+        if (accountIds.isEmpty()) {
+            return;
+        }
+        Instant now = clock.instant();
+        Sql insert = Sql.of(ADD);
+        String separator = "";
+        for (UUID accountId : accountIds) {
+            insert.add(separator).add(VALUES, accountId, now);
+            separator = ", ";
+        }
+        primary.call(insert::update);
+    }
+
+    /** Plans the summary of a person anew, because the person has chosen another hour. */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void planAgain(UUID accountId) {
+        Instant now = clock.instant();
+        primary.call(connection -> Sql.of(PLAN_AGAIN).with(now, accountId).update(connection));
+    }
+
+    /**
+     * Takes some people whose summaries are due. What waits for them must be told in the same
+     * transaction.
+     */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public List<UUID> takeDue(int limit) {
+        Instant now = clock.instant();
+        return primary.call(connection -> {
+            List<UUID> due =
+                    Sql.of(DUE).with(now, limit).list(connection, row -> Columns.id(row, 1));
+            if (!due.isEmpty()) {
+                Sql.of(REMOVE).add(Sql.marks(due.size()), due.toArray()).update(connection);
+            }
+            return due;
+        });
+    }
+
+    /** Finds a row if a summary is due or must be planned. */
+    public static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now));
+    }
+
+    /** Those whose summaries are not planned yet. */
+    public List<Waiting> unplanned(int limit) {
+        return primary.call(connection ->
+                Sql.of(UNPLANNED).with(limit).list(connection, DailySummaries::waiting));
+    }
+
+    public void plan(Instant dueAt, Collection<UUID> accountIds) {
+        primary.call(connection ->
+                Sql.of(PLAN)
+                        .with(dueAt)
+                        .add(Sql.marks(accountIds.size()), accountIds.toArray())
+                        .update(connection));
+    }
+
+    private static Waiting waiting(ResultSet row) throws SQLException {
+        return new Waiting(
+                Columns.id(row, 1),
+                Columns.instant(row, 2),
+                Columns.integerOrNull(row, "summary_hour"));
+    }
+}

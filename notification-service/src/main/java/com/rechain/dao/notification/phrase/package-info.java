@@ -1,5 +1,0 @@
-/** The texts of mails and pages, in the languages that the platform speaks. */
-@NullMarked
-package com.rechain.dao.notification.phrase;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package com.rechain.dao.notification.preference;
-
-/** When a notification is delivered in the app, and when by mail. */
-public record ChannelTimings(Timing app, Timing mail) {}

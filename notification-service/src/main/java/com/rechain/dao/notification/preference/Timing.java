@@ -1,9 +1,0 @@
-package com.rechain.dao.notification.preference;
-
-/** When a notification is delivered, the most urgent first. */
-public enum Timing {
-    AT_ONCE,
-    /** With the daily summary, together with everything else of that day. */
-    DAILY,
-    NEVER
-}

@@ -1,8 +1,0 @@
-/**
- * The kinds of notifications, and how each person wants to be told of them: at once, in a daily
- * summary or never, in the app and by mail, for all spaces and for single ones.
- */
-@NullMarked
-package com.rechain.dao.notification.preference;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,212 @@
+package com.rechain.dao.notification.routing.announcement;
+
+import com.rechain.dao.notification.NotificationConfig;
+import com.rechain.dao.notification.facts.copy.Members;
+import com.rechain.dao.notification.facts.recipient.RecipientPage;
+import com.rechain.dao.notification.mail.queue.InviteeMails;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Notifications;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.InviteeContact;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Stores announcements until all their recipients are notified. */
+@ApplicationScoped
+public class Announcements {
+    private static final String ADD =
+            """
+            INSERT IGNORE INTO announcement (id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant,
+                reason, handles, due_at, created_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+            """;
+    private static final String NEXT =
+            """
+            SELECT id, kind, subject_id, space_id, proposal_id, comment_id, actor_id, variant, reason, handles, told_until
+            FROM announcement WHERE due_at <= ? ORDER BY due_at LIMIT ?\
+            """;
+    private static final String LEASE =
+            "UPDATE announcement SET due_at = ? WHERE id = ? AND due_at <= ? AND told_until <=> ?";
+    private static final String ANY_DUE = "SELECT 1 FROM announcement WHERE due_at <= ?";
+    // Only the instance that holds the lease may store a page.
+    private static final String ADVANCE =
+            """
+            UPDATE announcement SET told_until = ?, due_at = ? WHERE id = ? AND due_at = ?\
+            """;
+    private static final String REMOVE = "DELETE FROM announcement WHERE id = ? AND due_at = ?";
+
+    private final Primary primary;
+    private final Notifications notifications;
+    private final Members members;
+    private final NotificationConfig.Announcements config;
+    private final Clock clock;
+    private final InviteeMails inviteeMails;
+
+    Announcements(
+            Primary primary,
+            Notifications notifications,
+            Members members,
+            NotificationConfig config,
+            Clock clock,
+            InviteeMails inviteeMails) {
+        this.primary = primary;
+        this.notifications = notifications;
+        this.members = members;
+        this.config = config.announcements();
+        this.clock = clock;
+        this.inviteeMails = inviteeMails;
+    }
+
+    /**
+     * Announces news about a proposal, in the current transaction. A repetition changes nothing.
+     */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void add(NotificationEvent news) {
+        addTo(news, null);
+    }
+
+    /** Announces news to the people with these handles, in the current transaction. */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void addTo(NotificationEvent news, @Nullable List<String> handles) {
+        Instant now = clock.instant();
+        primary.call(connection ->
+                Sql.of(ADD)
+                        .with(Ids.next(), news.kind(), news.subjectId(), news.spaceId())
+                        .with(news.proposalId(), news.commentId(), news.actorId(), news.variant())
+                        .with(news.reason())
+                        .with(handles == null ? null : String.join(",", handles), now, now)
+                        .update(connection));
+    }
+
+    /** Finds a row if an announcement is due. */
+    static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now));
+    }
+
+    /** The announcements that have waited longest. Each must be leased before it is told. */
+    List<Announcement> due(int limit) {
+        Instant now = clock.instant();
+        return primary.call(connection ->
+                Sql.of(NEXT).with(now, limit).list(connection, row -> announcement(row, now)));
+    }
+
+    /** Leases an announcement; empty if another instance was quicker. */
+    Optional<Announcement> lease(Announcement due) {
+        Instant now = clock.instant();
+        Instant until = leaseEnd(now);
+        return primary.call(connection ->
+                Sql.of(LEASE).with(until, due.id(), now, due.toldUntil()).update(connection))
+                        == 1
+                ? Optional.of(
+                        new Announcement(
+                                due.id(), due.news(), due.handles(), due.toldUntil(), until))
+                : Optional.empty();
+    }
+
+    /**
+     * Tells one page of people, and stores how far the announcement has come.
+     *
+     * @return the announcement with the next page to tell; empty if it is done or the lease was
+     *     lost
+     */
+    @Transactional
+    Optional<Announcement> tell(Announcement announcement, RecipientPage page) {
+        Instant until = leaseEnd(clock.instant());
+        UUID next = page.next();
+        int held = next == null ? remove(announcement) : advance(announcement, next, until);
+        if (held == 0) {
+            return Optional.empty();
+        }
+        tellPeople(announcement, page.ids());
+        tellInvitees(announcement, page.invitees().values());
+        return next == null ? Optional.empty() : Optional.of(announcement.continued(next, until));
+    }
+
+    private void tellInvitees(Announcement announcement, Collection<InviteeContact> invitees) {
+        inviteeMails.add(announcement.news(), invitees);
+        // An invitee who has joined is not admitted to a vote that has closed.
+        List<UUID> joined =
+                invitees.stream().flatMap(one -> Stream.ofNullable(one.memberId())).toList();
+        if (announcement.news().kind() == NotificationKind.RESULT && !joined.isEmpty()) {
+            tellPeople(announcement, joined);
+        }
+    }
+
+    private void tellPeople(Announcement announcement, List<UUID> people) {
+        NotificationEvent news = announcement.news();
+        if (news.kind() == NotificationKind.MENTION) {
+            // A person is told of a comment once, also if it is a reply or is edited.
+            NotificationEvent once = news.about(Objects.requireNonNull(news.commentId()));
+            notifications.tellOrAdvance(once, people, NotificationKind.REPLY);
+        } else {
+            // A frozen electorate still has those who have left the space since then.
+            notifications.tell(news, members.withoutDeparted(announcement.spaceId(), people));
+        }
+    }
+
+    /** Removes an announcement that is of no use any more. */
+    @Transactional
+    void drop(Announcement announcement) {
+        remove(announcement);
+    }
+
+    private int advance(Announcement announcement, UUID toldUntil, Instant until) {
+        return primary.call(connection ->
+                Sql.of(ADVANCE)
+                        .with(toldUntil, until, announcement.id(), announcement.leasedUntil())
+                        .update(connection));
+    }
+
+    private int remove(Announcement announcement) {
+        return primary.call(connection ->
+                Sql.of(REMOVE)
+                        .with(announcement.id(), announcement.leasedUntil())
+                        .update(connection));
+    }
+
+    /** Cut to what the column can hold, because the lease is found by its end. */
+    private Instant leaseEnd(Instant now) {
+        return now.plus(config.lease()).truncatedTo(ChronoUnit.MICROS);
+    }
+
+    private static Announcement announcement(ResultSet row, Instant leasedUntil)
+            throws SQLException {
+        String variant = row.getString("variant");
+        String handles = row.getString("handles");
+        NotificationEvent news =
+                new NotificationEvent(
+                        NotificationKind.valueOf(row.getString("kind")),
+                        Columns.id(row, "subject_id"),
+                        Columns.id(row, "space_id"),
+                        Columns.id(row, "proposal_id"),
+                        Columns.idOrNull(row, "comment_id"),
+                        Columns.idOrNull(row, "actor_id"),
+                        variant == null ? null : Variant.valueOf(variant),
+                        row.getString("reason"),
+                        null,
+                        null);
+        return new Announcement(
+                Columns.id(row, "id"),
+                news,
+                handles == null ? List.of() : List.of(handles.split(",", -1)),
+                Columns.idOrNull(row, "told_until"),
+                leasedUntil);
+    }
+}

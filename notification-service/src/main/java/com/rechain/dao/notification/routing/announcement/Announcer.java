@@ -1,0 +1,152 @@
+package com.rechain.dao.notification.routing.announcement;
+
+import com.rechain.dao.notification.NotificationConfig;
+import com.rechain.dao.notification.facts.backfill.SpaceBackfill;
+import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.copy.Proposals;
+import com.rechain.dao.notification.facts.copy.ReminderTime;
+import com.rechain.dao.notification.facts.recipient.Electorates;
+import com.rechain.dao.notification.facts.recipient.MentionedPeople;
+import com.rechain.dao.notification.facts.recipient.RecipientPage;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.notification.news.preference.Preferences;
+import com.rechain.dao.notification.news.preference.Timing;
+import com.rechain.dao.platform.storage.replica.monitor.ReplicaPace;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notifies the recipients of one announcement, page by page. Before each page it checks that the
+ * announcement still applies, because a vote can be canceled meanwhile.
+ */
+@ApplicationScoped
+public class Announcer {
+    private static final int AT_ONCE = 8;
+
+    private final Announcements announcements;
+    private final Proposals proposals;
+    private final SpaceBackfill spaces;
+    private final Electorates electorates;
+    private final MentionedPeople mentioned;
+    private final Preferences preferences;
+    private final NotificationConfig.Announcements config;
+    private final ReplicaPace pace;
+    private final Clock clock;
+
+    Announcer(
+            Announcements announcements,
+            Proposals proposals,
+            SpaceBackfill spaces,
+            Electorates electorates,
+            MentionedPeople mentioned,
+            Preferences preferences,
+            NotificationConfig config,
+            ReplicaPace pace,
+            Clock clock) {
+        this.announcements = announcements;
+        this.proposals = proposals;
+        this.spaces = spaces;
+        this.electorates = electorates;
+        this.mentioned = mentioned;
+        this.preferences = preferences;
+        this.config = config.announcements();
+        this.pace = pace;
+        this.clock = clock;
+    }
+
+    /**
+     * Tells the announcements that have waited longest. Returns whether more may be due. If another
+     * service does not respond, the announcement is continued when its lease has ended.
+     */
+    public boolean tellSome() {
+        List<Announcement> due = announcements.due(AT_ONCE);
+        for (Announcement announcement : due) {
+            Optional<Announcement> next = announcements.lease(announcement);
+            while (next.isPresent()) {
+                next = tellPage(next.get());
+                next.ifPresent(_ -> pace.awaitReplica());
+            }
+        }
+        return due.size() == AT_ONCE;
+    }
+
+    private Optional<Announcement> tellPage(Announcement announcement) {
+        Optional<KnownProposal> proposal =
+                proposals
+                        .find(announcement.proposalId())
+                        .filter(known -> isNews(announcement.news().kind(), known));
+        if (proposal.isEmpty()) {
+            announcements.drop(announcement);
+            return Optional.empty();
+        }
+        // Former members are not told, even if they left before this service was installed.
+        spaces.learn(announcement.spaceId());
+        return announcements.tell(announcement, people(announcement, proposal.get()));
+    }
+
+    private boolean isNews(NotificationKind kind, KnownProposal proposal) {
+        return !kind.asksToVote() || proposal.isOpenAt(clock.instant());
+    }
+
+    private RecipientPage people(Announcement announcement, KnownProposal proposal) {
+        UUID after = announcement.toldUntil();
+        return switch (announcement.news().kind()) {
+            case VOTE_OPENED ->
+                    announcement.news().isWithdrawal()
+                            ? electorate(proposal, after)
+                            : electorates.withoutBallot(
+                                    proposal.id(), proposal.spaceId(), after, config.page());
+            case VOTE_ENDS_SOON -> toRemind(announcement, proposal);
+            case RESULT -> electorate(proposal, after);
+            case MENTION ->
+                    new RecipientPage(
+                            mentioned.in(proposal.spaceId(), announcement.handles()), null);
+            case INVITED,
+                    JOINED,
+                    JOIN_REQUESTED,
+                    DELEGATION,
+                    REPLY,
+                    MODERATION,
+                    EXECUTION_FAILED,
+                    MEMBERSHIP_CHANGED,
+                    TRUSTEE ->
+                    throw new IllegalStateException(
+                            announcement.news().kind() + " is told at once, not announced");
+        };
+    }
+
+    /** Before its usual time, the planned reminder is only for those who read it in a summary. */
+    private RecipientPage toRemind(Announcement announcement, KnownProposal proposal) {
+        RecipientPage page =
+                electorates.missing(
+                        proposal.id(), proposal.spaceId(), announcement.toldUntil(), config.page());
+        if (announcement.news().actorId() != null
+                || ReminderTime.ahead(proposal, clock.instant()).isEmpty()) {
+            return page;
+        }
+        List<UUID> readers =
+                preferences
+                        .of(page.ids(), NotificationKind.VOTE_ENDS_SOON, proposal.spaceId())
+                        .entrySet()
+                        .stream()
+                        .filter(person -> person.getValue().mail() == Timing.DAILY)
+                        .map(Map.Entry::getKey)
+                        .sorted()
+                        .toList();
+        return new RecipientPage(readers, page.next());
+    }
+
+    private RecipientPage electorate(KnownProposal proposal, @Nullable UUID after) {
+        Instant startedAt = proposal.startedAt();
+        return startedAt == null
+                ? new RecipientPage(List.of(), null)
+                : electorates.all(
+                        proposal.id(), proposal.spaceId(), startedAt, after, config.page());
+    }
+}

@@ -1,0 +1,14 @@
+package com.rechain.dao.notification.routing.announcement;
+
+import java.time.Duration;
+
+/** The result of an admin's request to remind those who have not voted. */
+public sealed interface RemindOutcome {
+    record Announced() implements RemindOutcome {}
+
+    /** Voting has not begun, or is over. */
+    record NotOpen() implements RemindOutcome {}
+
+    /** The last reminder was only a short time ago. */
+    record TooSoon(Duration retryAfter) implements RemindOutcome {}
+}

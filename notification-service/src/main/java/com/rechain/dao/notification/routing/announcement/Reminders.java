@@ -1,0 +1,78 @@
+package com.rechain.dao.notification.routing.announcement;
+
+import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.copy.Proposals;
+import com.rechain.dao.notification.facts.copy.ReminderTime;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.id.Ids;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Reminds those who have not voted, before the end or when an admin asks for it. Whether a vote
+ * needs its planned reminder is decided when it is due: the end may have moved since the vote
+ * began, or the vote may be over.
+ */
+@ApplicationScoped
+public class Reminders {
+    /** So long after a reminder, an admin can send the next one. */
+    public static final Duration PAUSE = Duration.ofHours(4);
+
+    /** The planned reminder is left out if an admin has sent one within this time. */
+    private static final Duration PLANNED_PAUSE = Duration.ofHours(1);
+
+    private static final int AT_ONCE = 50;
+
+    private final Proposals proposals;
+    private final Announcements announcements;
+    private final Clock clock;
+
+    Reminders(Proposals proposals, Announcements announcements, Clock clock) {
+        this.proposals = proposals;
+        this.announcements = announcements;
+        this.clock = clock;
+    }
+
+    /** Announces the reminders that are due. Returns how many votes were looked at. */
+    @Transactional
+    public int announceDue() {
+        Instant now = clock.instant();
+        List<KnownProposal> due = proposals.takeDueReminders(now, AT_ONCE);
+        due.stream()
+                .filter(proposal -> proposal.isOpenAt(now))
+                .filter(proposal ->
+                        ReminderTime.ahead(proposal, now).isPresent()
+                                || proposals.markReminded(proposal.id(), now, PLANNED_PAUSE))
+                .forEach(proposal -> announcements.add(reminder(proposal.id(), proposal)));
+        return due.size();
+    }
+
+    /**
+     * Reminds in the name of an admin, unless the last reminder was less than {@link #PAUSE} ago.
+     */
+    @Transactional
+    public RemindOutcome remindNow(KnownProposal proposal, UUID adminId) {
+        Instant now = clock.instant();
+        if (!proposal.isOpenAt(now)) {
+            return new RemindOutcome.NotOpen();
+        }
+        if (!proposals.markReminded(proposal.id(), now, PAUSE)) {
+            Instant last = proposals.remindedAt(proposal.id()).orElse(now);
+            return new RemindOutcome.TooSoon(Duration.between(now, last.plus(PAUSE)));
+        }
+        // A subject of its own, because people are told of each subject only once.
+        announcements.add(reminder(Ids.next(), proposal).by(adminId));
+        return new RemindOutcome.Announced();
+    }
+
+    private static NotificationEvent reminder(UUID subjectId, KnownProposal proposal) {
+        return NotificationEvent.ofProposal(
+                NotificationKind.VOTE_ENDS_SOON, subjectId, proposal.spaceId(), proposal.id());
+    }
+}

@@ -1,0 +1,184 @@
+package com.rechain.dao.notification.routing.intake;
+
+import static com.rechain.dao.notification.routing.intake.EventFields.required;
+
+import com.rechain.dao.notification.facts.copy.Members;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Notifications;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.notification.routing.announcement.Announcements;
+import com.rechain.dao.notification.webhook.delivery.Deliveries;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Creates notifications of replies, mentions, reports and moderation. */
+@ApplicationScoped
+public class CommentEventHandler implements EventHandler {
+    private static final String ADDED = "comment.added.v1";
+    private static final String MENTIONS_ADDED = "comment.mentions-added.v1";
+    private static final String REPORTED = "comment.reported.v1";
+    private static final String MODERATED = "moderation.acted.v1";
+
+    private final Members members;
+    private final Announcements announcements;
+    private final Notifications notifications;
+    private final Deliveries webhooks;
+    private final EventPayloads payloads;
+
+    CommentEventHandler(
+            Members members,
+            Announcements announcements,
+            Notifications notifications,
+            Deliveries webhooks,
+            EventPayloads payloads) {
+        this.members = members;
+        this.announcements = announcements;
+        this.notifications = notifications;
+        this.webhooks = webhooks;
+        this.payloads = payloads;
+    }
+
+    /** The fields that are read from new and edited comments. Older events have no space. */
+    record CommentFacts(
+            @Nullable UUID proposalId,
+            @Nullable UUID commentId,
+            @Nullable UUID authorId,
+            @Nullable UUID spaceId,
+            @Nullable UUID parentAuthorId,
+            @Nullable List<String> mentions) {}
+
+    /** The fields that are read from {@code comment.reported.v1}. */
+    record ReportFacts(
+            @Nullable UUID proposalId,
+            @Nullable UUID spaceId,
+            @Nullable UUID commentId,
+            @Nullable UUID reporterId) {}
+
+    /** The fields that are read from {@code moderation.acted.v1}. */
+    record ModerationFacts(
+            @Nullable UUID spaceId,
+            @Nullable String action,
+            @Nullable UUID moderatorId,
+            @Nullable UUID proposalId,
+            @Nullable UUID commentId,
+            @Nullable UUID userId,
+            @Nullable String reason) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of(ADDED, MENTIONS_ADDED, REPORTED, MODERATED);
+    }
+
+    /** Most comments concern no one in particular, and have no effect here. */
+    @Override
+    public boolean handleAlone(Event event) {
+        if (!event.type().equals(ADDED)) {
+            return false;
+        }
+        CommentFacts comment = payloads.read(event, CommentFacts.class);
+        UUID spaceId = comment.spaceId();
+        List<String> mentions = comment.mentions();
+        return comment.commentId() != null
+                && comment.parentAuthorId() == null
+                && (mentions == null || mentions.isEmpty())
+                && spaceId != null
+                && !webhooks.isWanted(event, spaceId);
+    }
+
+    @Override
+    public void handle(Event event) {
+        switch (event.type()) {
+            case ADDED -> {
+                CommentFacts comment = payloads.read(event, CommentFacts.class);
+                UUID spaceId = comment.spaceId();
+                if (spaceId != null) {
+                    webhooks.add(event, spaceId);
+                    tellOfComment(event, spaceId, comment);
+                }
+            }
+            case MENTIONS_ADDED -> {
+                CommentFacts comment = payloads.read(event, CommentFacts.class);
+                tellOfComment(event, required(comment.spaceId(), "spaceId"), comment);
+            }
+            case REPORTED -> tellOfReport(event, payloads.read(event, ReportFacts.class));
+            case MODERATED -> tellOfModeration(event, payloads.read(event, ModerationFacts.class));
+            default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
+        }
+    }
+
+    private void tellOfComment(Event event, UUID spaceId, CommentFacts comment) {
+        UUID id = required(comment.commentId(), "commentId");
+        UUID proposalId = required(comment.proposalId(), "proposalId");
+        UUID parentAuthorId = comment.parentAuthorId();
+        if (parentAuthorId != null) {
+            notifications.tell(
+                    NotificationEvent.ofProposal(NotificationKind.REPLY, id, spaceId, proposalId)
+                            .onComment(id)
+                            .by(comment.authorId()),
+                    members.withoutDeparted(spaceId, List.of(parentAuthorId)));
+        }
+        List<String> mentions = comment.mentions();
+        if (mentions != null && !mentions.isEmpty()) {
+            announcements.addTo(
+                    NotificationEvent.ofProposal(
+                                    NotificationKind.MENTION, event.id(), spaceId, proposalId)
+                            .onComment(id)
+                            .by(comment.authorId()),
+                    mentions);
+        }
+    }
+
+    private void tellOfReport(Event event, ReportFacts report) {
+        UUID spaceId = required(report.spaceId(), "spaceId");
+        notifications.tell(
+                NotificationEvent.ofProposal(
+                                NotificationKind.MODERATION,
+                                event.id(),
+                                spaceId,
+                                required(report.proposalId(), "proposalId"))
+                        .onComment(required(report.commentId(), "commentId"))
+                        .by(report.reporterId())
+                        .of(Variant.COMMENT_REPORTED),
+                members.moderators(spaceId));
+    }
+
+    private void tellOfModeration(Event event, ModerationFacts facts) {
+        Optional<Variant> variant = variant(required(facts.action(), "action"));
+        UUID concerned = facts.userId();
+        if (variant.isPresent() && concerned != null) {
+            notifications.tell(
+                    new NotificationEvent(
+                            NotificationKind.MODERATION,
+                            event.id(),
+                            required(facts.spaceId(), "spaceId"),
+                            facts.proposalId(),
+                            facts.commentId(),
+                            facts.moderatorId(),
+                            variant.get(),
+                            facts.reason(),
+                            null,
+                            null),
+                    List.of(concerned));
+        }
+    }
+
+    /** What the person concerned is told; empty if nothing of theirs was touched. */
+    private static Optional<Variant> variant(String action) {
+        return switch (action) {
+            case "COMMENT_HIDDEN" -> Optional.of(Variant.COMMENT_HIDDEN);
+            case "COMMENT_SHOWN" -> Optional.of(Variant.COMMENT_SHOWN);
+            case "COMMENT_TAKEN_DOWN" -> Optional.of(Variant.COMMENT_TAKEN_DOWN);
+            case "MEMBER_MUTED" -> Optional.of(Variant.MUTED);
+            case "MEMBER_UNMUTED" -> Optional.of(Variant.UNMUTED);
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,51 @@
+package com.rechain.dao.notification.routing.intake;
+
+import static com.rechain.dao.notification.routing.intake.EventFields.required;
+
+import com.rechain.dao.notification.facts.copy.SpaceTimeZones;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Stores in which time zone the votes of a space end. */
+@ApplicationScoped
+public class GovernanceEventHandler implements EventHandler {
+    private static final String CHANGED = "space.governance-changed.v1";
+
+    private final SpaceTimeZones clocks;
+    private final EventPayloads payloads;
+
+    GovernanceEventHandler(SpaceTimeZones clocks, EventPayloads payloads) {
+        this.clocks = clocks;
+        this.payloads = payloads;
+    }
+
+    /** The fields that are read from the event. */
+    record GovernanceFacts(
+            @Nullable UUID spaceId, @Nullable Long version, @Nullable Settings settings) {}
+
+    /** The settings that are read. */
+    record Settings(@Nullable Voting voting) {}
+
+    /** When votes end. */
+    record Voting(@Nullable String timeZone) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of(CHANGED);
+    }
+
+    @Override
+    public void handle(Event event) {
+        GovernanceFacts facts = payloads.read(event, GovernanceFacts.class);
+        Voting voting = required(facts.settings(), "settings").voting();
+        clocks.store(
+                required(facts.spaceId(), "spaceId"),
+                required(facts.version(), "version"),
+                voting == null ? null : voting.timeZone());
+    }
+}

@@ -1,0 +1,58 @@
+package com.rechain.dao.notification.routing.intake;
+
+import com.rechain.dao.notification.news.feed.ChangedValue;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member had before a person or a proposal changed it, as {@code membership.changed.v1}
+ * says.
+ *
+ * @param changedBy null if a proposal made the change
+ */
+record MemberBefore(
+        @Nullable String role,
+        @Nullable String weight,
+        int weightDecimals,
+        @Nullable UUID changedBy) {
+    /** One notification for each of role and weight that is another one now. */
+    List<NotificationEvent> news(UUID eventId, UUID spaceId, String roleNow, String weightNow) {
+        return Stream.of(
+                        about(Variant.ROLE, eventId, spaceId)
+                                .from(EventFields.required(role, "before.role"), roleNow),
+                        about(Variant.WEIGHT, eventId, spaceId)
+                                .from(
+                                        amount(EventFields.required(weight, "before.weight")),
+                                        amount(weightNow)))
+                .filter(MemberBefore::differs)
+                .toList();
+    }
+
+    private static boolean differs(NotificationEvent news) {
+        ChangedValue change = Objects.requireNonNull(news.change());
+        return !change.before().equals(change.after());
+    }
+
+    private NotificationEvent about(Variant variant, UUID eventId, UUID spaceId) {
+        UUID subject =
+                UUID.nameUUIDFromBytes((eventId + " " + variant).getBytes(StandardCharsets.UTF_8));
+        return NotificationEvent.ofSpace(NotificationKind.MEMBERSHIP_CHANGED, subject, spaceId)
+                .by(changedBy)
+                .of(variant);
+    }
+
+    private String amount(String smallestUnits) {
+        return new BigDecimal(smallestUnits)
+                .movePointLeft(weightDecimals)
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+}

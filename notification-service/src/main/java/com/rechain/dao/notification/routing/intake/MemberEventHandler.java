@@ -1,0 +1,183 @@
+package com.rechain.dao.notification.routing.intake;
+
+import static com.rechain.dao.notification.routing.intake.EventFields.required;
+
+import com.rechain.dao.notification.facts.copy.Delegations;
+import com.rechain.dao.notification.facts.copy.KnownSpaceNames;
+import com.rechain.dao.notification.facts.copy.Members;
+import com.rechain.dao.notification.mail.check.InvitationCheck;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Notifications;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.notification.webhook.Webhooks;
+import com.rechain.dao.notification.webhook.delivery.Deliveries;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the members of spaces, and creates notifications of invitations, requests to join,
+ * decisions, changes and removals.
+ */
+@ApplicationScoped
+public class MemberEventHandler implements EventHandler {
+    private static final String CHANGED = "membership.changed.v1";
+    private static final String INVITED = "member.invited.v1";
+    private static final String REQUESTED = "member.requested.v1";
+    private static final String ADMITTED = "member.admitted.v1";
+    private static final String REFUSED = "member.refused.v1";
+    private static final String REMOVED = "member.removed.v1";
+
+    private final Members members;
+    private final KnownSpaceNames names;
+    private final Delegations delegations;
+    private final Notifications notifications;
+    private final InvitationCheck invitations;
+    private final Deliveries webhooks;
+    private final Webhooks endpoints;
+    private final EventPayloads payloads;
+
+    MemberEventHandler(
+            Members members,
+            KnownSpaceNames names,
+            Delegations delegations,
+            Notifications notifications,
+            InvitationCheck invitations,
+            Deliveries webhooks,
+            Webhooks endpoints,
+            EventPayloads payloads) {
+        this.members = members;
+        this.names = names;
+        this.delegations = delegations;
+        this.notifications = notifications;
+        this.invitations = invitations;
+        this.webhooks = webhooks;
+        this.endpoints = endpoints;
+        this.payloads = payloads;
+    }
+
+    /** The fields that are read from all these events. */
+    record MemberFacts(
+            @Nullable UUID spaceId,
+            @Nullable UUID userId,
+            @Nullable String role,
+            @Nullable String state,
+            @Nullable String weight,
+            @Nullable MemberBefore before,
+            @Nullable UUID invitedBy,
+            @Nullable UUID linkId,
+            @Nullable UUID admittedBy,
+            @Nullable UUID refusedBy,
+            @Nullable UUID removedBy,
+            @Nullable String message,
+            @Nullable String reason,
+            @Nullable Boolean banned,
+            @Nullable Boolean joined,
+            @Nullable Instant effectiveAt,
+            @Nullable Instant admittedAt) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of(CHANGED, INVITED, REQUESTED, ADMITTED, REFUSED, REMOVED);
+    }
+
+    @Override
+    public void handle(Event event) {
+        MemberFacts facts = payloads.read(event, MemberFacts.class);
+        UUID spaceId = required(facts.spaceId(), "spaceId");
+        UUID userId = required(facts.userId(), "userId");
+        if (event.type().equals(REMOVED)) {
+            endpoints.pauseAllBy(spaceId, userId);
+        }
+        switch (event.type()) {
+            case CHANGED -> {
+                change(event, spaceId, userId, facts);
+                webhooks.add(event, spaceId);
+            }
+            case INVITED ->
+                    invitations.tell(
+                            NotificationEvent.ofSpace(NotificationKind.INVITED, event.id(), spaceId)
+                                    .by(facts.invitedBy())
+                                    .because(words(facts.message()))
+                                    .answeredBy(facts.linkId()),
+                            userId);
+            case REQUESTED -> {
+                names.renew(spaceId, userId);
+                notifications.tell(
+                        NotificationEvent.ofSpace(
+                                        NotificationKind.JOIN_REQUESTED, event.id(), spaceId)
+                                .by(userId)
+                                .because(words(facts.message())),
+                        members.admins(spaceId));
+            }
+            case ADMITTED ->
+                    notifications.tell(
+                            joined(spaceId, required(facts.admittedAt(), "admittedAt"))
+                                    .by(facts.admittedBy()),
+                            List.of(userId));
+            case REFUSED ->
+                    notifications.tell(
+                            NotificationEvent.ofSpace(
+                                            NotificationKind.MODERATION, event.id(), spaceId)
+                                    .by(facts.refusedBy())
+                                    .of(Variant.REFUSED),
+                            List.of(userId));
+            case REMOVED -> tellOfRemoval(event, spaceId, userId, facts);
+            default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
+        }
+    }
+
+    private void tellOfRemoval(Event event, UUID spaceId, UUID userId, MemberFacts facts) {
+        names.keep(spaceId, userId);
+        notifications.tell(
+                NotificationEvent.ofSpace(NotificationKind.MODERATION, event.id(), spaceId)
+                        .by(facts.removedBy())
+                        .of(Boolean.TRUE.equals(facts.banned()) ? Variant.BANNED : Variant.REMOVED)
+                        .because(words(facts.reason())),
+                List.of(userId));
+    }
+
+    private void change(Event event, UUID spaceId, UUID userId, MemberFacts facts) {
+        boolean active = required(facts.state(), "state").equals("ACTIVE");
+        members.store(spaceId, userId, required(facts.role(), "role"), active);
+        if (!active) {
+            names.keep(spaceId, userId);
+            notifications.tell(
+                    NotificationEvent.ofSpace(NotificationKind.DELEGATION, event.id(), spaceId)
+                            .by(userId)
+                            .of(Variant.TAKEN_BACK),
+                    delegations.end(spaceId, userId));
+        } else if (Boolean.TRUE.equals(facts.joined())) {
+            names.forget(spaceId, userId);
+            notifications.tell(
+                    joined(spaceId, required(facts.effectiveAt(), "effectiveAt")), List.of(userId));
+        } else if (facts.before() != null) {
+            facts.before()
+                    .news(
+                            event.id(),
+                            spaceId,
+                            required(facts.role(), "role"),
+                            required(facts.weight(), "weight"))
+                    .forEach(news -> notifications.tell(news, List.of(userId)));
+        }
+    }
+
+    /** Each admission has a subject of its own, the same for both events that can tell it. */
+    private static NotificationEvent joined(UUID spaceId, Instant at) {
+        UUID subject =
+                UUID.nameUUIDFromBytes((spaceId + " " + at).getBytes(StandardCharsets.UTF_8));
+        return NotificationEvent.ofSpace(NotificationKind.JOINED, subject, spaceId);
+    }
+
+    private static @Nullable String words(@Nullable String text) {
+        return text == null || text.isBlank() ? null : text;
+    }
+}

@@ -1,0 +1,243 @@
+package com.rechain.dao.notification.routing.intake;
+
+import static com.rechain.dao.notification.routing.intake.EventFields.required;
+
+import com.rechain.dao.notification.facts.copy.EndedActions;
+import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.copy.Members;
+import com.rechain.dao.notification.facts.copy.Proposals;
+import com.rechain.dao.notification.facts.copy.VotePhase;
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Notifications;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.notification.routing.announcement.Announcements;
+import com.rechain.dao.notification.webhook.delivery.Deliveries;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows proposals from their publication to their last action, and announces what their voters
+ * should know. A proposal that is not known here was never published.
+ */
+@ApplicationScoped
+public class ProposalEventHandler implements EventHandler {
+    private static final String SIGNING_OPENED = "proposal.signing-opened.v1";
+    private static final String PUBLISHED = "proposal.published.v1";
+    private static final String STARTED = "proposal.started.v1";
+    private static final String EXTENDED = "proposal.extended.v1";
+    private static final String CANCELED = "proposal.canceled.v1";
+    private static final String CONCLUDED = "proposal.concluded.v1";
+    private static final String QUEUED = "proposal.queued.v1";
+    private static final String VETOED = "proposal.vetoed.v1";
+    private static final String EXECUTED = "proposal.executed.v1";
+    private static final String EXECUTION_FAILED = "proposal.execution-failed.v1";
+    private static final String EXPIRED = "proposal.expired.v1";
+
+    private final Proposals proposals;
+    private final EndedActions endedActions;
+    private final Members members;
+    private final Announcements announcements;
+    private final Notifications notifications;
+    private final Deliveries webhooks;
+    private final EventPayloads payloads;
+    private final Clock clock;
+
+    ProposalEventHandler(
+            Proposals proposals,
+            EndedActions endedActions,
+            Members members,
+            Announcements announcements,
+            Notifications notifications,
+            Deliveries webhooks,
+            EventPayloads payloads,
+            Clock clock) {
+        this.proposals = proposals;
+        this.endedActions = endedActions;
+        this.members = members;
+        this.announcements = announcements;
+        this.notifications = notifications;
+        this.webhooks = webhooks;
+        this.payloads = payloads;
+        this.clock = clock;
+    }
+
+    /** The fields that are read from all these events. */
+    record ProposalFacts(
+            @Nullable UUID proposalId,
+            @Nullable UUID spaceId,
+            @Nullable UUID authorId,
+            @Nullable Long number,
+            @Nullable String title,
+            @Nullable Instant endsAt,
+            @Nullable Instant startedAt,
+            @Nullable String outcome,
+            @Nullable String reason,
+            @Nullable UUID canceledBy,
+            @Nullable UUID vetoedBy,
+            @Nullable String detail) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of(
+                SIGNING_OPENED,
+                PUBLISHED,
+                STARTED,
+                EXTENDED,
+                CANCELED,
+                CONCLUDED,
+                QUEUED,
+                VETOED,
+                EXECUTED,
+                EXECUTION_FAILED,
+                EXPIRED);
+    }
+
+    @Override
+    public boolean handleAlone(Event event) {
+        if (!event.type().equals(PUBLISHED)) {
+            return false;
+        }
+        ProposalFacts facts = payloads.read(event, ProposalFacts.class);
+        if (webhooks.isWanted(event, required(facts.spaceId(), "spaceId"))) {
+            return false;
+        }
+        add(facts);
+        proposals.noteStored(required(facts.proposalId(), "proposalId"));
+        return true;
+    }
+
+    private void add(ProposalFacts facts) {
+        proposals.add(
+                required(facts.proposalId(), "proposalId"),
+                required(facts.spaceId(), "spaceId"),
+                required(facts.authorId(), "authorId"),
+                required(facts.number(), "number"),
+                required(facts.title(), "title"),
+                required(facts.endsAt(), "endsAt"));
+    }
+
+    @Override
+    public void handle(Event event) {
+        ProposalFacts facts = payloads.read(event, ProposalFacts.class);
+        UUID id = required(facts.proposalId(), "proposalId");
+        UUID spaceId = required(facts.spaceId(), "spaceId");
+        if (event.type().equals(PUBLISHED)) {
+            add(facts);
+        } else {
+            proposals.find(id).ifPresent(proposal -> follow(event, facts, proposal));
+        }
+        webhooks.add(event, spaceId);
+    }
+
+    private void follow(Event event, ProposalFacts facts, KnownProposal proposal) {
+        switch (event.type()) {
+            case STARTED -> {
+                proposals.open(proposal, required(facts.startedAt(), "startedAt"), clock.instant());
+                announce(proposal, NotificationKind.VOTE_OPENED, null);
+            }
+            case EXTENDED -> proposals.moveEnd(proposal, required(facts.endsAt(), "endsAt"));
+            case CONCLUDED -> {
+                proposals.close(proposal.id());
+                announce(proposal, NotificationKind.RESULT, outcome(facts));
+            }
+            case CANCELED -> {
+                proposals.close(proposal.id());
+                if (proposal.phase() == VotePhase.OPEN) {
+                    announce(proposal, NotificationKind.RESULT, Variant.CANCELED);
+                }
+                // The platform is no moderator.
+                if (new UUID(0, 0).equals(facts.canceledBy())) {
+                    tellAuthorOfFailure(proposal, facts.reason());
+                } else {
+                    tellAuthor(
+                            event, proposal, Variant.CANCELED, facts.canceledBy(), facts.reason());
+                }
+            }
+            case VETOED -> {
+                endedActions.add(proposal.id());
+                tellAuthor(event, proposal, Variant.VETOED, facts.vetoedBy(), facts.reason());
+            }
+            case EXECUTED, EXPIRED -> endedActions.add(proposal.id());
+            case EXECUTION_FAILED -> tellOfFailure(event, proposal, facts.detail());
+            case SIGNING_OPENED, QUEUED -> {
+                // Only webhooks are told.
+            }
+            default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
+        }
+    }
+
+    private void announce(
+            KnownProposal proposal, NotificationKind kind, @Nullable Variant variant) {
+        announcements.add(
+                NotificationEvent.ofProposal(kind, proposal.id(), proposal.spaceId(), proposal.id())
+                        .of(variant));
+    }
+
+    private void tellAuthor(
+            Event event,
+            KnownProposal proposal,
+            Variant variant,
+            @Nullable UUID actor,
+            @Nullable String reason) {
+        notifications.tell(
+                NotificationEvent.ofProposal(
+                                NotificationKind.MODERATION,
+                                event.id(),
+                                proposal.spaceId(),
+                                proposal.id())
+                        .of(variant)
+                        .by(actor)
+                        .because(reason),
+                List.of(proposal.authorId()));
+    }
+
+    /** Under the subject of the announcement, so that an author who could vote is told once. */
+    private void tellAuthorOfFailure(KnownProposal proposal, @Nullable String reason) {
+        notifications.tell(
+                NotificationEvent.ofProposal(
+                                NotificationKind.RESULT,
+                                proposal.id(),
+                                proposal.spaceId(),
+                                proposal.id())
+                        .of(Variant.CANCELED)
+                        .because(reason),
+                List.of(proposal.authorId()));
+    }
+
+    private void tellOfFailure(Event event, KnownProposal proposal, @Nullable String detail) {
+        List<UUID> people = new ArrayList<>(members.admins(proposal.spaceId()));
+        people.add(proposal.authorId());
+        notifications.tell(
+                NotificationEvent.ofProposal(
+                                NotificationKind.EXECUTION_FAILED,
+                                event.id(),
+                                proposal.spaceId(),
+                                proposal.id())
+                        .because(detail),
+                people);
+    }
+
+    private static Variant outcome(ProposalFacts facts) {
+        String outcome = required(facts.outcome(), "outcome");
+        return switch (outcome) {
+            case "SUCCEEDED" -> Variant.SUCCEEDED;
+            case "DEFEATED" -> Variant.DEFEATED;
+            case "NO_QUORUM" -> Variant.NO_QUORUM;
+            case "TIED" -> Variant.TIED;
+            case "VETOED" -> Variant.VETOED;
+            case "SURVEY_DONE" -> Variant.SURVEY_DONE;
+            default -> throw new PoisonEventException("its outcome " + outcome + " is not known");
+        };
+    }
+}

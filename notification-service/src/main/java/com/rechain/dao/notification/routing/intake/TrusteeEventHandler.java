@@ -1,0 +1,54 @@
+package com.rechain.dao.notification.routing.intake;
+
+import static com.rechain.dao.notification.routing.intake.EventFields.required;
+
+import com.rechain.dao.notification.news.feed.NotificationEvent;
+import com.rechain.dao.notification.news.feed.Notifications;
+import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Tells trustees that they are needed: for their ceremony, or to open a result. */
+@ApplicationScoped
+public class TrusteeEventHandler implements EventHandler {
+    private final Notifications notifications;
+    private final EventPayloads payloads;
+
+    TrusteeEventHandler(Notifications notifications, EventPayloads payloads) {
+        this.notifications = notifications;
+        this.payloads = payloads;
+    }
+
+    /** The fields that are read from the event. */
+    record TrusteeFacts(
+            @Nullable UUID spaceId,
+            @Nullable Variant task,
+            @Nullable List<UUID> userIds,
+            @Nullable UUID proposalId) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of("trustees.asked.v1");
+    }
+
+    @Override
+    public void handle(Event event) {
+        TrusteeFacts facts = payloads.read(event, TrusteeFacts.class);
+        UUID spaceId = required(facts.spaceId(), "spaceId");
+        UUID proposalId = facts.proposalId();
+        NotificationEvent news =
+                proposalId == null
+                        ? NotificationEvent.ofSpace(NotificationKind.TRUSTEE, event.id(), spaceId)
+                        : NotificationEvent.ofProposal(
+                                NotificationKind.TRUSTEE, event.id(), spaceId, proposalId);
+        notifications.tell(
+                news.of(required(facts.task(), "task")), required(facts.userIds(), "userIds"));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package com.rechain.dao.notification.routing;
+
+import org.jspecify.annotations.NullMarked;

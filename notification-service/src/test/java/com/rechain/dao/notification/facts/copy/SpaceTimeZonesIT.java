@@ -1,0 +1,52 @@
+package com.rechain.dao.notification.facts.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.notification.support.Events;
+import com.rechain.dao.notification.support.FakePlatformResource;
+import com.rechain.dao.test.backing.BackingServicesResource;
+import com.rechain.dao.test.backing.SkippedInContainers;
+import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** The time zone in which the votes of a space end follows its settings. */
+@QuarkusTest
+@WithTestResource(
+        value = BackingServicesResource.class,
+        initArgs = @ResourceArg(name = "schema", value = "notifications"))
+@WithTestResource(FakePlatformResource.class)
+@SkippedInContainers
+class SpaceTimeZonesIT {
+    BackingServices backing;
+    @Inject SpaceTimeZones clocks;
+
+    private final UUID space = UUID.randomUUID();
+
+    @Test
+    void theNewestVersionOfTheSettingsCounts() {
+        Events events = new Events(backing);
+        events.endsVotesIn(space, 2, "Asia/Tokyo");
+        events.endsVotesIn(space, 1, "Europe/Vienna");
+        awaitZone("Asia/Tokyo");
+
+        events.endsVotesIn(space, 3, "America/Lima");
+        awaitZone("America/Lima");
+
+        clocks.store(space, 1, "Europe/Vienna");
+        assertThat(clocks.timeZones(List.of(space))).containsEntry(space, "America/Lima");
+    }
+
+    private void awaitZone(String zone) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> zone.equals(clocks.timeZones(List.of(space)).get(space)));
+    }
+}

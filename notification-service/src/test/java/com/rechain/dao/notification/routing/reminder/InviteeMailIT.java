@@ -1,0 +1,135 @@
+package com.rechain.dao.notification.routing.reminder;
+
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.contains;
+
+import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.notification.support.Events;
+import com.rechain.dao.notification.support.FakePlatform;
+import com.rechain.dao.notification.support.FakePlatformResource;
+import com.rechain.dao.notification.support.Inbox;
+import com.rechain.dao.notification.support.SentMails;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.test.backing.BackingServicesResource;
+import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeSpace;
+import com.rechain.dao.test.fake.FakeUserService;
+import io.quarkus.mailer.MockMailbox;
+import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Invitees who count are told of a vote like members, by the link of their invitation. */
+@QuarkusTest
+@WithTestResource(
+        value = BackingServicesResource.class,
+        initArgs = @ResourceArg(name = "schema", value = "notifications"))
+@WithTestResource(FakePlatformResource.class)
+@SkippedInContainers
+class InviteeMailIT {
+    BackingServices backing;
+    FakePlatform platform;
+    FakeUserService users;
+    @Inject MockMailbox mailbox;
+    @Inject Primary primary;
+
+    private final UUID id = UUID.randomUUID();
+    private final UUID invitation = UUID.randomUUID();
+    private final UUID link = UUID.randomUUID();
+    private FakeSpace space;
+    private Inbox admin;
+    private Events events;
+    private SentMails sent;
+    private String address;
+
+    @BeforeEach
+    void aVoteWithOneInvitee() {
+        events = new Events(backing);
+        sent = new SentMails(mailbox);
+        space = users.aSpace("PRIVATE");
+        admin = new Inbox(space.aMember("ADMIN", 1));
+        address = space.invitations().reach(invitation, "Ines", link);
+        platform.invitationLink(link, space.id(), null, UUID.randomUUID());
+        String page =
+                "{\"voters\":[],\"invitees\":[{\"id\":\"%s\",\"invitationId\":\"%s\"}]}"
+                        .formatted(UUID.randomUUID(), invitation);
+        platform.facts().voting(id, "missing-voters", page);
+        platform.facts().voting(id, "voters", page);
+        events.published(id, space.id(), admin.userId(), "A new roof", Events.inHours(48));
+        events.started(id, space.id(), Events.now());
+        sent.await(address, "Vote now: A new roof");
+    }
+
+    @Test
+    void anInviteeIsListedRemindedAndToldTheResult() {
+        admin.request()
+                .get("/api/v1/proposals/{id}/turnout/missing-voters", id)
+                .then()
+                .body("items.displayName", contains("Ines"))
+                .body("items.email", contains(address))
+                .body("items.invited", contains(true));
+
+        admin.request().post("/api/v1/proposals/{id}/turnout/reminders", id).then().statusCode(202);
+        sent.await(address, "You have not voted yet");
+        events.concluded(id, space.id(), "DEFEATED");
+        sent.await(address, "Rejected");
+
+        assertThat(mailbox.getMailsSentTo(address))
+                .hasSize(3)
+                .allSatisfy(mail ->
+                        assertThat(mail.getText())
+                                .contains("/link?proposal=" + id + "#token-" + link));
+    }
+
+    @Test
+    void anInviteeWhoHasJoinedGetsTheResultAsAMember() {
+        UUID ines = UUID.randomUUID();
+        space.invitations().accept(invitation, ines);
+
+        events.concluded(id, space.id(), "DEFEATED");
+
+        new Inbox(ines).awaitOne("RESULT");
+    }
+
+    @Test
+    void anInviteeIsToldOfAWithdrawal() {
+        events.withdrawn(id, space.id(), 2, "Noor", Events.now());
+
+        assertThat(sent.await(address, "Noor has withdrawn").getText())
+                .contains("/link?proposal=" + id + "#token-" + link);
+    }
+
+    @Test
+    void unsubscribingEndsTheseMails() {
+        String header =
+                Objects.requireNonNull(
+                                sent.await(address, "Vote now")
+                                        .getHeaders()
+                                        .get("List-Unsubscribe"))
+                        .getFirst();
+        given().formParam("List-Unsubscribe", "One-Click")
+                .post(header.substring(header.indexOf("/unsubscribe/"), header.indexOf('>')))
+                .then()
+                .statusCode(200);
+        UUID result =
+                UUID.nameUUIDFromBytes(
+                        ("RESULT " + id + " " + invitation).getBytes(StandardCharsets.UTF_8));
+
+        events.concluded(id, space.id(), "DEFEATED");
+
+        Sql ended = Sql.of("SELECT 1 FROM mail WHERE id = ? AND ended_at IS NOT NULL").with(result);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> primary.call(c -> ended.first(c, _ -> true)).isPresent());
+        assertThat(mailbox.getMailsSentTo(address)).hasSize(1);
+    }
+}

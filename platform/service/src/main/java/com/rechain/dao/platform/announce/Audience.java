@@ -1,9 +1,0 @@
-package com.rechain.dao.platform.announce;
-
-/** The instances that an announcement is for. */
-public enum Audience {
-    /** All instances of the sender's service. */
-    SERVICE,
-    /** All instances of all services. */
-    PLATFORM
-}

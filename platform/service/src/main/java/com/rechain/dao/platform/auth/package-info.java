@@ -1,8 +1,0 @@
-/**
- * Tells who is calling: verifies the access token of a request and provides its user as a {@link
- * com.rechain.dao.platform.auth.Caller}.
- */
-@NullMarked
-package com.rechain.dao.platform.auth;
-
-import org.jspecify.annotations.NullMarked;

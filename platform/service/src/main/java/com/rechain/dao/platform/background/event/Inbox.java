@@ -1,0 +1,56 @@
+package com.rechain.dao.platform.background.event;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.ExpiredRows;
+import io.agroal.api.AgroalDataSource;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+
+/** Records which events have been applied, in the same transactions that apply them. */
+@ApplicationScoped
+public class Inbox {
+    // Longer than Kafka keeps an event, so that replaying a whole topic changes nothing.
+    private static final Duration KEPT = Duration.ofDays(14);
+    // IGNORE can only hide a duplicate key, because nothing else can go wrong with this row.
+    private static final String INSERT =
+            "INSERT IGNORE INTO inbox (aggregate_id, consumer, event_id, seen_at) VALUES (?, ?, ?, ?)";
+
+    private final AgroalDataSource primary;
+    private final ExpiredRows oldRows;
+    private final Clock clock;
+
+    Inbox(AgroalDataSource primary, ExpiredRows oldRows, Clock clock) {
+        this.primary = primary;
+        this.oldRows = oldRows;
+        this.clock = clock;
+    }
+
+    /**
+     * Records that {@code consumer} has seen {@code event}. Returns true only the first time,
+     * provided that the transaction commits.
+     */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public boolean firstSeen(String consumer, Event event) {
+        try (Connection connection = primary.getConnection();
+                PreparedStatement insert = connection.prepareStatement(INSERT)) {
+            Columns.set(insert, 1, event.aggregateId());
+            insert.setString(2, consumer);
+            Columns.set(insert, 3, event.id());
+            Columns.set(insert, 4, clock.instant());
+            return insert.executeUpdate() == 1;
+        } catch (SQLException e) {
+            throw new IllegalStateException("Failed to write to the inbox", e);
+        }
+    }
+
+    @Scheduled(every = "1h", delayed = "10m")
+    void purge() throws SQLException {
+        oldRows.delete("inbox", "seen_at", KEPT);
+    }
+}

@@ -1,0 +1,222 @@
+package com.rechain.dao.platform.background.event.outbox;
+
+import io.agroal.api.AgroalDataSource;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jboss.logging.Logger;
+
+/**
+ * Relays one part of the outbox in batches. Only one instance of a service does this at a time: the
+ * one whose transaction has locked the lease row of this part. The others find the row locked and
+ * wait.
+ *
+ * <p>Events that this process has just committed are sent from memory and without a transaction, if
+ * nothing else of their aggregates waits.
+ */
+final class ShardRelay implements Runnable {
+    private static final Logger LOG = Logger.getLogger(ShardRelay.class);
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
+
+    /** With fewer events in a batch, the relay waits longer, so that more share the next one. */
+    private static final int FEW = 100;
+
+    private static final int LONGER = 5;
+
+    /** Events of crashed instances are looked for in one of so many rounds. */
+    private static final int IDLE_ROUNDS = 4;
+
+    private static final String LEASE =
+            "SELECT id FROM outbox_lease WHERE id = ? FOR UPDATE SKIP LOCKED";
+
+    private final int part;
+    private final AgroalDataSource primary;
+    private final EventSender sender;
+    private final OutboxConfig config;
+    private final RelayMetrics metrics;
+    private final Semaphore work = new Semaphore(0);
+
+    private final BlockingQueue<OutboxMessage> own;
+    private final AtomicBoolean expected = new AtomicBoolean(true);
+    private int idleRounds;
+    private boolean metLease;
+    private volatile boolean stopping;
+    private volatile double oldestAgeSeconds;
+
+    /**
+     * @param part the number of this relay, from 0
+     */
+    ShardRelay(
+            int part,
+            AgroalDataSource primary,
+            EventSender sender,
+            OutboxConfig config,
+            RelayMetrics metrics) {
+        this.part = part;
+        this.primary = primary;
+        this.sender = sender;
+        this.config = config;
+        this.metrics = metrics;
+        own = new ArrayBlockingQueue<>(config.batchSize());
+    }
+
+    void committed(List<OutboxMessage> messages) {
+        if (config.relays() > 1 || !messages.stream().allMatch(own::offer)) {
+            expect();
+        }
+        work.release();
+    }
+
+    void expect() {
+        expected.set(true);
+    }
+
+    void stop() {
+        stopping = true;
+        work.release();
+    }
+
+    /** How long the oldest event has waited; 0 if another instance relays this part. */
+    double oldestAgeSeconds() {
+        return oldestAgeSeconds;
+    }
+
+    @Override
+    public void run() {
+        while (!stopping) {
+            try {
+                metLease = false;
+                int count = relayDue();
+                if (count < config.batchSize()) {
+                    rest(config.pollEvery().multipliedBy(count < FEW && !metLease ? LONGER : 1));
+                }
+            } catch (SQLException | EventSender.NotSent e) {
+                expect();
+                LOG.warnf("Failed to relay outbox events; will retry: %s", e.getMessage());
+                rest(PAUSE_AFTER_FAILURE);
+            } catch (InterruptedException _) {
+                return;
+            } catch (RuntimeException e) {
+                expect();
+                LOG.error("Failed to relay outbox events; will retry", e);
+                rest(PAUSE_AFTER_FAILURE);
+            }
+        }
+    }
+
+    private int relayDue() throws SQLException, EventSender.NotSent, InterruptedException {
+        List<OutboxMessage> messages = new ArrayList<>();
+        own.drainTo(messages);
+        boolean mustLook =
+                expected.getAndSet(false) || (messages.isEmpty() && ++idleRounds >= IDLE_ROUNDS);
+        if (!mustLook && (messages.isEmpty() || relayOwn(messages))) {
+            return messages.size();
+        }
+        idleRounds = 0;
+        int count = relayBatch();
+        if (count >= config.batchSize() || metLease) {
+            // More are waiting, or the other instance may not have seen ours.
+            expect();
+        }
+        return count;
+    }
+
+    /** Returns false if the messages must take the way of all others. */
+    private boolean relayOwn(List<OutboxMessage> messages)
+            throws SQLException, EventSender.NotSent, InterruptedException {
+        try (Connection connection = primary.getConnection()) {
+            List<OutboxRows.Waiting> rows = OutboxRows.onlyWaiting(connection, messages);
+            if (rows.size() < messages.size()) {
+                return false;
+            }
+            send(connection, rows);
+            oldestAgeSeconds = 0;
+            return true;
+        }
+    }
+
+    /**
+     * Relays one batch, or nothing if another instance has the lease. Returns the number of events.
+     */
+    int relayBatch() throws SQLException, EventSender.NotSent, InterruptedException {
+        try (Connection connection = primary.getConnection()) {
+            // One query costs less than a transaction.
+            if (!OutboxRows.any(connection, part, config.relays())) {
+                oldestAgeSeconds = 0;
+                return 0;
+            }
+            connection.setAutoCommit(false);
+            boolean committed = false;
+            try {
+                int count = holdsLease(connection) ? relayBatch(connection) : relayNothing();
+                connection.commit();
+                committed = true;
+                return count;
+            } finally {
+                // The pool would commit a transaction that is still open when the connection is
+                // returned.
+                if (!committed) {
+                    connection.rollback();
+                }
+            }
+        }
+    }
+
+    private int relayBatch(Connection connection)
+            throws SQLException, EventSender.NotSent, InterruptedException {
+        List<OutboxRows.Waiting> batch =
+                OutboxRows.oldest(connection, part, config.relays(), config.batchSize());
+        send(connection, batch);
+        return batch.size();
+    }
+
+    private void send(Connection connection, List<OutboxRows.Waiting> batch)
+            throws SQLException, EventSender.NotSent, InterruptedException {
+        oldestAgeSeconds = batch.isEmpty() ? 0 : ageSeconds(batch.getFirst().message());
+        if (!batch.isEmpty()) {
+            metrics.send(sender, batch.stream().map(OutboxRows.Waiting::message).toList());
+            OutboxRows.delete(connection, batch);
+            metrics.relayed(batch.size());
+        }
+    }
+
+    /** Another instance has the lease: it relays this part and reports how old its events are. */
+    private int relayNothing() {
+        metLease = true;
+        oldestAgeSeconds = 0;
+        return 0;
+    }
+
+    private boolean holdsLease(Connection connection) throws SQLException {
+        try (PreparedStatement lease = connection.prepareStatement(LEASE)) {
+            lease.setInt(1, part);
+            try (ResultSet row = lease.executeQuery()) {
+                return row.next();
+            }
+        }
+    }
+
+    private static double ageSeconds(OutboxMessage message) {
+        return Duration.between(message.occurredAt(), Instant.now()).toMillis() / 1e3;
+    }
+
+    private void rest(Duration atMost) {
+        try {
+            if (work.tryAcquire(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
+                work.drainPermits();
+            }
+        } catch (InterruptedException _) {
+            stopping = true;
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package com.rechain.dao.platform.background.schedule;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+
+/**
+ * Finds out with one statement which scheduled tasks of a service have something to do. Tasks that
+ * run in the same second share it.
+ */
+@ApplicationScoped
+public class DueWork {
+    private static final Logger LOG = Logger.getLogger(DueWork.class);
+    private static final long SHARED_NANOS = Duration.ofMillis(400).toNanos();
+
+    private final Primary primary;
+    private final Clock clock;
+    private final SortedMap<String, Function<Instant, List<Sql>>> tasks = new TreeMap<>();
+    private Set<String> idle = Set.of();
+    private long probedAt = System.nanoTime();
+
+    DueWork(Primary primary, Clock clock) {
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /**
+     * Adds a task.
+     *
+     * @param queries for an instant, statements of which one finds a row if the task is due. They
+     *     take no locks, and must be answered from an index
+     * @return tells whether the task is due; true if that is not known
+     */
+    public synchronized BooleanSupplier watch(String task, Function<Instant, List<Sql>> queries) {
+        tasks.put(task, queries);
+        return () -> isDue(task);
+    }
+
+    private synchronized boolean isDue(String task) {
+        if (System.nanoTime() - probedAt > SHARED_NANOS) {
+            idle = probe();
+            probedAt = System.nanoTime();
+        }
+        return !idle.contains(task);
+    }
+
+    private Set<String> probe() {
+        Instant now = clock.instant();
+        List<String> names = new ArrayList<>();
+        List<Sql> columns = new ArrayList<>();
+        tasks.forEach((task, queries) ->
+                queries.apply(now)
+                        .forEach(query -> {
+                            names.add(task);
+                            columns.add(
+                                    Sql.of("EXISTS (").add(query).add(") AS due_" + names.size()));
+                        }));
+        Sql probe = Sql.of("SELECT ").add(Sql.joined(columns, ", "));
+        try {
+            return primary.call(connection -> probe.first(connection, row -> idle(row, names)))
+                    .orElseThrow();
+        } catch (IllegalStateException e) {
+            // Each task then fails by itself, and says so.
+            LOG.debugf("Failed to look for due work: %s", e.getCause());
+            return Set.of();
+        }
+    }
+
+    private static Set<String> idle(ResultSet row, List<String> names) throws SQLException {
+        Set<String> idle = new HashSet<>(names);
+        for (int i = 0; i < names.size(); i++) {
+            if (row.getBoolean(i + 1)) {
+                idle.remove(names.get(i));
+            }
+        }
+        return idle;
+    }
+}

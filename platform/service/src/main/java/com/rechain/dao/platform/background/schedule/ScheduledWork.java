@@ -1,0 +1,93 @@
+package com.rechain.dao.platform.background.schedule;
+
+import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.scheduler.Scheduler;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.interceptor.Interceptor;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/**
+ * Lets scheduled work begin when the service has its tables and reaches its database. Until then
+ * the scheduler is halted ({@code quarkus.scheduler.start-mode}): it starts before the schema is
+ * migrated, and every task would fail. While the instance is {@linkplain Activity quiet}, the
+ * scheduler is paused most of the time.
+ */
+@ApplicationScoped
+public class ScheduledWork {
+    private static final Logger LOG = Logger.getLogger(ScheduledWork.class);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int TICKS_A_SECOND = 5;
+
+    // Every schema has this table, and this is the read that runs on it anyway.
+    private static final String READ = "SELECT MIN(beat_micros) FROM heartbeat";
+
+    private final Scheduler scheduler;
+    private final Primary primary;
+    private final Activity activity;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("scheduled-work").factory());
+
+    private volatile boolean begun;
+    private boolean paused;
+    private long ticks;
+
+    ScheduledWork(Scheduler scheduler, Primary primary, Activity activity) {
+        this.activity = activity;
+        this.scheduler = scheduler;
+        this.primary = primary;
+    }
+
+    /** Runs last, after the migration and after everything that scheduled work may need. */
+    void start(@Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent event) {
+        timer.scheduleWithFixedDelay(this::tick, 0, PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    void stop(@Observes ShutdownEvent event) {
+        timer.shutdownNow();
+    }
+
+    private void tick() {
+        if (!begun) {
+            beginIfPossible();
+            return;
+        }
+        // The scheduler looks once a second, so it runs for a little longer than that.
+        boolean rests =
+                activity.isQuiet()
+                        && ticks++ % (Activity.QUIET_SECONDS * TICKS_A_SECOND) > TICKS_A_SECOND;
+        if (rests && !paused) {
+            scheduler.pause();
+        } else if (paused && !rests) {
+            scheduler.resume();
+        }
+        paused = rests;
+    }
+
+    void beginIfPossible() {
+        if (hasTables()) {
+            begun = true;
+            scheduler.resume();
+        }
+    }
+
+    private boolean hasTables() {
+        try {
+            return primary.call(
+                    connection -> Sql.of(READ).first(connection, _ -> true).isPresent());
+        } catch (RuntimeException e) {
+            LOG.debugf("Scheduled work waits for the tables: %s", e.getMessage());
+            return false;
+        }
+    }
+}

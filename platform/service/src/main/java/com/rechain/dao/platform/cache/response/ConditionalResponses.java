@@ -1,0 +1,76 @@
+package com.rechain.dao.platform.cache.response;
+
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.request.IfNoneMatch;
+import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends ready responses in the smallest encoding that the caller accepts, or answers 304 if the
+ * caller's copy is current (RFC 9110, 13.1.2).
+ */
+@ApplicationScoped
+public class ConditionalResponses {
+    /**
+     * The header that lists what a response depends on. The edge drops the response when one of
+     * these tags changes.
+     */
+    public static final String CACHE_TAG = "Cache-Tag";
+
+    private final CurrentVertxRequest current;
+
+    ConditionalResponses(CurrentVertxRequest current) {
+        this.current = current;
+    }
+
+    /**
+     * {@code answer} for everyone. Shared caches may keep it for a moment, or until one of {@code
+     * tags} is purged.
+     */
+    public Response.ResponseBuilder shared(
+            PreparedResponse answer, @Nullable String ifNoneMatch, Collection<String> tags) {
+        Encoding encoding =
+                answer.encodingFor(
+                        current.getCurrent().request().getHeader(HttpHeaders.ACCEPT_ENCODING));
+        return answered(answer, encoding, ifNoneMatch)
+                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE)
+                .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING)
+                .header(CACHE_TAG, String.join(",", tags));
+    }
+
+    /**
+     * {@code answer} for this caller only. It is not compressed, because its size could reveal
+     * secrets in it.
+     */
+    public Response.ResponseBuilder personal(
+            PreparedResponse answer, @Nullable String ifNoneMatch) {
+        return answered(answer, Encoding.IDENTITY, ifNoneMatch)
+                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER);
+    }
+
+    /** {@code answer} for this caller only; no cache may store it. */
+    public Response.ResponseBuilder uncached(
+            PreparedResponse answer, @Nullable String ifNoneMatch) {
+        return answered(answer, Encoding.IDENTITY, ifNoneMatch)
+                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE);
+    }
+
+    private static Response.ResponseBuilder answered(
+            PreparedResponse answer, Encoding encoding, @Nullable String ifNoneMatch) {
+        String etag = encoding.tag(answer.etag());
+        if (IfNoneMatch.names(ifNoneMatch, etag)) {
+            return Response.notModified().header(HttpHeaders.ETAG, etag);
+        }
+        Response.ResponseBuilder whole =
+                Response.ok(answer.bytes(encoding), MediaType.APPLICATION_JSON_TYPE)
+                        .header(HttpHeaders.ETAG, etag);
+        return encoding == Encoding.IDENTITY
+                ? whole
+                : whole.header(HttpHeaders.CONTENT_ENCODING, encoding.token());
+    }
+}

@@ -1,0 +1,31 @@
+package com.rechain.dao.platform.domain.fileuse;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Those of the requested files that are in use.
+ *
+ * @param used the hashes of their keys
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record FileUseView(List<String> used) {
+    private static final String USED =
+            "SELECT DISTINCT file_hash FROM file_reference WHERE file_hash IN ";
+
+    /** Answers {@code request} from the table {@code file_reference}. Use the primary. */
+    public static FileUseView of(Connection connection, FileUseRequest request)
+            throws SQLException {
+        List<String> keys = request.keys();
+        if (keys.isEmpty()) {
+            return new FileUseView(List.of());
+        }
+        return new FileUseView(
+                Sql.of(USED + Sql.marks(keys.size()))
+                        .with(keys.toArray())
+                        .list(connection, row -> row.getString(1)));
+    }
+}

@@ -1,0 +1,35 @@
+package com.rechain.dao.platform.domain.personaldata;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a list page by page, so that a long one needs no more memory than a short one. */
+@FunctionalInterface
+public interface PageQuery<T> {
+    /**
+     * The rows after {@code last}, or the first ones if it is null. No rows end the list. A page
+     * with long texts must have few rows.
+     */
+    List<T> after(Connection connection, @Nullable T last) throws SQLException;
+
+    /**
+     * Reads rows that are sorted by id.
+     *
+     * @param sql has two parameters: whose rows these are, and the id after which a page begins
+     */
+    static <T> PageQuery<T> byId(
+            String sql, UUID ownerId, Function<T, UUID> id, SqlFunction<ResultSet, T> reader) {
+        return (connection, last) ->
+                Sql.of(sql)
+                        .with(ownerId, last == null ? Ids.BEFORE_ALL : id.apply(last))
+                        .list(connection, reader);
+    }
+}

@@ -1,0 +1,13 @@
+package com.rechain.dao.platform.domain.personaldata;
+
+import java.io.IOException;
+import java.util.UUID;
+
+/**
+ * One section of the export of a person's data. Each feature that stores personal data implements
+ * it.
+ */
+public interface PersonalData {
+    /** Adds the part to the document, under names that no other part uses. */
+    void write(UUID personId, PersonalDataDocument document) throws IOException;
+}

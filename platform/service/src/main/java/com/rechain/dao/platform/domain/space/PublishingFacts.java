@@ -1,0 +1,54 @@
+package com.rechain.dao.platform.domain.space;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import java.math.BigInteger;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What decides whether a user may publish a proposal, as user-service knows it.
+ *
+ * @param role null if the user is not a member
+ * @param weight the own weight in decimal digits; null if the settings require none
+ * @param refusedChanges the changes of settings in the proposal that user-service would refuse
+ * @param closedReason why operators of the platform have closed the space; null if it is open
+ * @param mostOpenProposals how many proposals of the space can be undecided at the same time; null
+ *     means any number
+ * @param leastTotalWeight what all members weigh at least; null unless the vote is secret
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record PublishingFacts(
+        @Nullable SpaceRole role,
+        @Nullable String weight,
+        SpaceSettings settings,
+        List<RefusedChange> refusedChanges,
+        @Nullable String closedReason,
+        @Nullable Integer mostOpenProposals,
+        @Nullable Integer weightDecimals,
+        @Nullable String weightUnit,
+        @Nullable String leastTotalWeight) {
+
+    /**
+     * A change that user-service would refuse.
+     *
+     * @param index its position among the changes of settings, counted from 0
+     * @param why the reason, for people
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record RefusedChange(int index, String why) {}
+
+    /** How the weight and the amounts in the settings are read. */
+    public WeightScale scale() {
+        return new WeightScale(weightDecimals == null ? 0 : weightDecimals, weightUnit);
+    }
+
+    public Membership membership() {
+        return role == null ? new Membership.NotMember() : new Membership.Member(role);
+    }
+
+    /** The own weight; 0 if the settings require none. */
+    public BigInteger ownWeight() {
+        return weight == null ? BigInteger.ZERO : new BigInteger(weight);
+    }
+}

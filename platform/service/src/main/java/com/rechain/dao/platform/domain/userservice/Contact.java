@@ -1,0 +1,21 @@
+package com.rechain.dao.platform.domain.userservice;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How to reach a person.
+ *
+ * @param address null if the account has no confirmed address
+ * @param locale the language, such as {@code de} or {@code pt-BR}
+ * @param timeZone the time zone, such as {@code Europe/Vienna}
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record Contact(
+        UUID id,
+        @Nullable String address,
+        @Nullable String locale,
+        @Nullable String timeZone,
+        @Nullable String displayName,
+        @Nullable String handle) {}

@@ -1,0 +1,150 @@
+package com.rechain.dao.platform.domain.userservice;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.rechain.dao.platform.http.internal.InternalSecretHeaders;
+import com.rechain.dao.platform.runtime.failure.ServiceErrors;
+import io.quarkus.rest.client.reactive.ClientExceptionMapper;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
+import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+import org.jspecify.annotations.Nullable;
+
+/** The routes of user-service that list the voters, delegations, invitees and roles of a space. */
+@Path("/internal/v1/spaces/{spaceId}")
+@RegisterRestClient(configKey = "user-service")
+@RegisterClientHeaders(InternalSecretHeaders.class)
+public interface ElectorateApi {
+
+    /**
+     * Members with weight at an instant that is strictly past, sorted by id. {@code next} is null
+     * on the last page.
+     */
+    @GET
+    @Path("/electorate")
+    ElectoratePage electorate(
+            @PathParam("spaceId") UUID spaceId,
+            @QueryParam("at") String at,
+            @QueryParam("after") @Nullable UUID after,
+            @QueryParam("limit") int limit);
+
+    /**
+     * Delegations that are live at an instant and may affect a proposal, sorted by delegator.
+     * Without a proposal, those of all scopes. {@code next} is null on the last page.
+     */
+    @GET
+    @Path("/delegations")
+    DelegationPage delegations(
+            @PathParam("spaceId") UUID spaceId,
+            @QueryParam("at") String at,
+            @QueryParam("proposalId") @Nullable UUID proposalId,
+            @QueryParam("label") List<String> labels,
+            @QueryParam("after") @Nullable UUID after,
+            @QueryParam("limit") int limit);
+
+    /**
+     * The people with weight who had an open personal invitation at an instant that is strictly
+     * past.
+     */
+    @GET
+    @Path("/invitees")
+    List<Invitee> invitees(@PathParam("spaceId") UUID spaceId, @QueryParam("at") String at);
+
+    /**
+     * The personal invitations that present members have accepted after an instant, oldest first.
+     */
+    @GET
+    @Path("/invitees/acceptances")
+    List<Acceptance> acceptances(
+            @PathParam("spaceId") UUID spaceId, @QueryParam("since") String since);
+
+    /** The people behind up to 1,000 frozen invitations. Unknown ones are left out. */
+    @POST
+    @Path("/invitees/contacts")
+    @Consumes(MediaType.APPLICATION_JSON)
+    List<InviteeContact> inviteeContacts(@PathParam("spaceId") UUID spaceId, IdsRequest request);
+
+    /**
+     * The members with a role and the former members, sorted by id and paged like the electorate.
+     */
+    @GET
+    @Path("/roster")
+    RosterPage roster(
+            @PathParam("spaceId") UUID spaceId,
+            @QueryParam("after") @Nullable UUID after,
+            @QueryParam("limit") int limit);
+
+    /** Maps an error response to the exception of its status. */
+    @ClientExceptionMapper
+    static RuntimeException refusal(Response response) {
+        return ServiceErrors.exception(response);
+    }
+
+    /** One page of an electorate. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record ElectoratePage(
+            Instant at,
+            List<Entry> entries,
+            @Nullable UUID next,
+            @Nullable Integer weightDecimals,
+            @Nullable String weightUnit,
+            @Nullable Boolean hasDelegations) {}
+
+    /** A voter with the own weight as a decimal string. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Entry(UUID userId, String weight) {}
+
+    /** One page of delegations. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record DelegationPage(Instant at, List<Edge> delegations, @Nullable UUID next) {}
+
+    /** A delegation, with its scope as text. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Edge(UUID delegatorId, UUID delegateId, String scope, int basisPoints) {}
+
+    /** An invited person: all of their open invitations, and their weight as a decimal string. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Invitee(List<UUID> invitationIds, String weight, @Nullable Integer weightDecimals) {}
+
+    /**
+     * A personal invitation, and the member who has accepted it.
+     *
+     * @param readdressed true if the person has that invitation by a corrected address
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Acceptance(UUID invitationId, UUID userId, @Nullable Boolean readdressed) {}
+
+    /**
+     * The person behind a frozen invitation.
+     *
+     * @param name only for admins, like the address that they have invited
+     * @param memberId the person's account, if it has joined
+     * @param linkId accepts the person's present invitation; null if no mail can be sent
+     * @param reader where mails with that link go; never shown
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record InviteeContact(
+            UUID invitationId,
+            @Nullable String name,
+            @Nullable String email,
+            @Nullable UUID memberId,
+            @Nullable UUID linkId,
+            @Nullable Contact reader) {}
+
+    /** One page of members with a role, and of former members. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record RosterPage(List<RosterMember> members, @Nullable UUID next) {}
+
+    /** A current member with a role, or a former member. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record RosterMember(UUID userId, String role, boolean active) {}
+}

@@ -1,9 +1,0 @@
-/**
- * Events between services. {@link com.rechain.dao.platform.event.outbox.Outbox} stores an event in
- * the transaction of the change, a relay sends it to Kafka in order, and {@link
- * com.rechain.dao.platform.event.EventDispatcher} applies it once at the receiver.
- */
-@NullMarked
-package com.rechain.dao.platform.event;
-
-import org.jspecify.annotations.NullMarked;

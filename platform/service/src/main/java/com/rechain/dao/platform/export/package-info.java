@@ -1,9 +1,0 @@
-/**
- * Exports tables as files for spreadsheets and programs. A resource gives {@link
- * com.rechain.dao.platform.export.TableDownloads} the content, which writes its rows one by one, so
- * a table of a million rows needs no more memory than a small one.
- */
-@NullMarked
-package com.rechain.dao.platform.export;
-
-import org.jspecify.annotations.NullMarked;

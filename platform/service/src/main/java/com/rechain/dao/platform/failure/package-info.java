@@ -1,8 +1,0 @@
-/**
- * Distinguishes failures of databases and other services, after which a retry can succeed, from
- * bugs.
- */
-@NullMarked
-package com.rechain.dao.platform.failure;
-
-import org.jspecify.annotations.NullMarked;

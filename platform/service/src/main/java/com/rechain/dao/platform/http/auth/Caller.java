@@ -1,0 +1,45 @@
+package com.rechain.dao.platform.http.auth;
+
+import com.rechain.dao.platform.security.AccessScope;
+import com.rechain.dao.platform.security.VerifiedToken;
+import java.security.Principal;
+import java.time.Instant;
+import java.util.UUID;
+
+/**
+ * The user who makes a request, from the verified access token.
+ *
+ * @param expiresAt when the token expires
+ */
+public record Caller(
+        UUID userId, String handle, UUID sessionId, Instant expiresAt, AccessScope scope)
+        implements Principal {
+    /** A person. */
+    public Caller(UUID userId, String handle, UUID sessionId, Instant expiresAt) {
+        this(userId, handle, sessionId, expiresAt, AccessScope.ALL);
+    }
+
+    static Caller of(VerifiedToken token) {
+        return new Caller(
+                token.userId(),
+                token.handle(),
+                token.sessionId(),
+                token.expiresAt(),
+                token.scope());
+    }
+
+    /** Whether the token has a scope, so that it may be in other hands than those of the person. */
+    public boolean isProgram() {
+        return scope != AccessScope.ALL;
+    }
+
+    /** Whether the caller has only the link from a mail about a vote. */
+    public boolean hasBallotLink() {
+        return scope == AccessScope.BALLOT;
+    }
+
+    @Override
+    public String getName() {
+        return userId.toString();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Tells who is calling: verifies the access token of a request and provides its user as a {@link
+ * com.rechain.dao.platform.http.auth.Caller}.
+ */
+@NullMarked
+package com.rechain.dao.platform.http.auth;
+
+import org.jspecify.annotations.NullMarked;

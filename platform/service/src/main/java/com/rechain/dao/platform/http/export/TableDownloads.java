@@ -1,0 +1,102 @@
+package com.rechain.dao.platform.http.export;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rechain.dao.platform.http.Caching;
+import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
+import io.vertx.core.http.HttpServerResponse;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.HexFormat;
+
+/**
+ * Sends tables as files while they are being written. The SHA-256 of a file follows it in the
+ * trailer {@code Repr-Digest} (RFC 9530). Not every proxy forwards trailers, so callers can also
+ * ask for the checksum alone.
+ */
+@ApplicationScoped
+public class TableDownloads {
+    private static final String DIGEST = "Repr-Digest";
+    private static final int BUFFER = 32_768;
+
+    private final CurrentVertxRequest current;
+    private final Clock clock;
+
+    TableDownloads(CurrentVertxRequest current, Clock clock) {
+        this.current = current;
+        this.clock = clock;
+    }
+
+    /** A response with a file that a browser saves. */
+    public Response file(DownloadName name, TableFormat format, TableContent content) {
+        HttpServerResponse response = current.getCurrent().response();
+        StreamingOutput body =
+                output -> {
+                    MessageDigest digest = write(output, format, content);
+                    response.putTrailer(
+                            DIGEST,
+                            "sha-256=:"
+                                    + Base64.getEncoder().encodeToString(digest.digest())
+                                    + ":");
+                };
+        return Response.ok(body)
+                .type(format.mediaType())
+                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CONTENT_DISPOSITION, name.disposition(format.extension()))
+                .header("Trailer", DIGEST)
+                .build();
+    }
+
+    /**
+     * A response with the SHA-256 of that file, as a line for {@code sha256sum --check}. It begins
+     * at once and gets further spaces before the checksum, which that program skips, because
+     * computing the checksum of a large table takes longer than proxies wait.
+     */
+    public Response checksum(String name, TableFormat format, TableContent content) {
+        StreamingOutput body =
+                output -> {
+                    output.write("SHA256 (%s) = ".formatted(format.fileName(name)).getBytes(UTF_8));
+                    output.flush();
+                    MessageDigest digest = write(new KeepAliveSink(output, clock), format, content);
+                    output.write(
+                            (HexFormat.of().formatHex(digest.digest()) + "\n").getBytes(UTF_8));
+                };
+        return Response.ok(body)
+                .type(MediaType.TEXT_PLAIN)
+                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .build();
+    }
+
+    private static MessageDigest write(
+            OutputStream output, TableFormat format, TableContent content) throws IOException {
+        MessageDigest digest = sha256();
+        OutputStream buffered =
+                new BufferedOutputStream(new DigestOutputStream(output, digest), BUFFER);
+        TableWriter table = format.open(buffered);
+        // A response that has begun has no Content-Length. Only then can a trailer follow it.
+        buffered.flush();
+        content.writeTo(table);
+        table.finish();
+        buffered.flush();
+        return digest;
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("This JDK has no SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package com.rechain.dao.platform.http.export;
+
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The parts of a workbook besides its sheets. */
+final class XlsxParts {
+    static final String ROOT_RELATIONS =
+            """
+            <Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">\
+            <Relationship Id="rId1" Target="xl/workbook.xml" \
+            Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument"/>\
+            </Relationships>\
+            """;
+
+    /** Style 0 is that of all cells, and style 1 that of dates. */
+    static final String STYLES =
+            """
+            <styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main">\
+            <numFmts count="1"><numFmt numFmtId="164" \
+            formatCode="yyyy\\-mm\\-dd\\ hh:mm:ss\\ &quot;UTC&quot;"/></numFmts>\
+            <fonts count="1"><font><sz val="11"/><name val="Calibri"/></font></fonts>\
+            <fills count="2"><fill><patternFill patternType="none"/></fill>\
+            <fill><patternFill patternType="gray125"/></fill></fills>\
+            <borders count="1"><border><left/><right/><top/><bottom/><diagonal/></border></borders>\
+            <cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/></cellStyleXfs>\
+            <cellXfs count="2"><xf numFmtId="0" fontId="0" fillId="0" borderId="0" xfId="0"/>\
+            <xf numFmtId="164" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/></cellXfs>\
+            <cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles>\
+            </styleSheet>\
+            """;
+
+    private XlsxParts() {}
+
+    static String workbook(int sheets) {
+        return """
+        <workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" \
+        xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">\
+        <sheets>%s</sheets></workbook>\
+        """
+                .formatted(
+                        each(
+                                sheets,
+                                number ->
+                                        "<sheet name=\"%1$d\" sheetId=\"%1$d\" r:id=\"rId%1$d\"/>"
+                                                .formatted(number)));
+    }
+
+    static String sheetRelations(int sheets) {
+        return """
+        <Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">%s\
+        <Relationship Id="styles" Target="styles.xml" \
+        Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/styles"/></Relationships>\
+        """
+                .formatted(each(sheets, XlsxParts::sheetRelation));
+    }
+
+    static String contentTypes(int sheets) {
+        return """
+        <Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">\
+        <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>\
+        <Override PartName="/xl/styles.xml" \
+        ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.styles+xml"/>\
+        <Override PartName="/xl/workbook.xml" \
+        ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/>%s</Types>\
+        """
+                .formatted(each(sheets, XlsxParts::sheetType));
+    }
+
+    private static String sheetRelation(int number) {
+        return """
+        <Relationship Id="rId%1$d" Target="worksheets/sheet%1$d.xml" \
+        Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet"/>\
+        """
+                .formatted(number);
+    }
+
+    private static String sheetType(int number) {
+        return """
+        <Override PartName="/xl/worksheets/sheet%d.xml" \
+        ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.worksheet+xml"/>\
+        """
+                .formatted(number);
+    }
+
+    private static String each(int sheets, IntFunction<String> part) {
+        return IntStream.rangeClosed(1, sheets).mapToObj(part).collect(Collectors.joining());
+    }
+}

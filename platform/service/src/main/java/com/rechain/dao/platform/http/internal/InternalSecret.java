@@ -1,0 +1,24 @@
+package com.rechain.dao.platform.http.internal;
+
+import com.rechain.dao.platform.runtime.InternalConfig;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the internal secret. If none is configured, every check fails. */
+public final class InternalSecret {
+    private InternalSecret() {}
+
+    /** Whether {@code offered} is the secret. Takes the same time for every wrong value. */
+    public static boolean isKnown(InternalConfig config, @Nullable String offered) {
+        Optional<String> secret = config.secret().filter(text -> !text.isBlank());
+        return offered != null
+                && secret.isPresent()
+                && MessageDigest.isEqual(bytes(secret.get()), bytes(offered));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,5 +1,0 @@
-/** Calls between our own services: protects their resources by a secret, and sends it. */
-@NullMarked
-package com.rechain.dao.platform.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Keeps memberships in the memory of each instance. user-service announces every change through
- * {@link com.rechain.dao.platform.member.MemberChanges}, and {@link
- * com.rechain.dao.platform.member.Memberships} answers from memory while that has its lease.
- */
-@NullMarked
-package com.rechain.dao.platform.member;
-
-import org.jspecify.annotations.NullMarked;

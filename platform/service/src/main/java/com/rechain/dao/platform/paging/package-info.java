@@ -1,5 +1,0 @@
-/** Pages of lists, read by keyset: limits, cursors and the pages themselves. */
-@NullMarked
-package com.rechain.dao.platform.paging;
-
-import org.jspecify.annotations.NullMarked;

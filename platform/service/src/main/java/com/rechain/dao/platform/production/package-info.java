@@ -1,5 +1,0 @@
-/** Checks at the start that a service is configured for production. */
-@NullMarked
-package com.rechain.dao.platform.production;
-
-import org.jspecify.annotations.NullMarked;

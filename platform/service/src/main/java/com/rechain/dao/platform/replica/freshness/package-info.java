@@ -1,8 +1,0 @@
-/**
- * Finds out how fresh the data for a request must be: callers always read their own writes,
- * although the replica may be behind.
- */
-@NullMarked
-package com.rechain.dao.platform.replica.freshness;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Measures how far the replica is behind the primary. */
-@NullMarked
-package com.rechain.dao.platform.replica.monitor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads from a replica that never show a caller older data than it has already seen. */
-@NullMarked
-package com.rechain.dao.platform.replica;
-
-import org.jspecify.annotations.NullMarked;

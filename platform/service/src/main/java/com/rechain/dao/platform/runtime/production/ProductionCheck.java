@@ -1,0 +1,31 @@
+package com.rechain.dao.platform.runtime.production;
+
+import java.util.List;
+
+/** Checks one part of the configuration when a service starts in production. */
+public interface ProductionCheck {
+    /** The problems found, the most serious first; empty if there are none. */
+    List<Finding> findings();
+
+    /**
+     * A problem in the configuration.
+     *
+     * @param severity whether the service may start anyway
+     * @param message what is wrong and which setting fixes it; never the value of a secret
+     */
+    record Finding(Severity severity, String message) {
+        public static Finding stop(String message) {
+            return new Finding(Severity.STOP, message);
+        }
+
+        public static Finding warn(String message) {
+            return new Finding(Severity.WARN, message);
+        }
+    }
+
+    /** What a finding leads to. */
+    enum Severity {
+        WARN,
+        STOP
+    }
+}

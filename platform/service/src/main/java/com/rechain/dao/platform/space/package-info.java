@@ -1,5 +1,0 @@
-/** Spaces, memberships and roles, as user-service reports them to the other services. */
-@NullMarked
-package com.rechain.dao.platform.space;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,153 @@
+package com.rechain.dao.platform.storage.announce;
+
+import com.rechain.dao.platform.time.Micros;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Tells whether this instance has heard all announcements, and which other instances believe that
+ * of themselves. Safe for use by many threads.
+ */
+public final class AnnouncementLease {
+    /** How long an instance trusts its memory after it has sent a beat that came back. */
+    public static final Duration LENGTH = Duration.ofSeconds(2);
+
+    /** The longest time for which anything is kept in memory under the lease. */
+    public static final Duration LONGEST_KEPT = Duration.ofMinutes(10);
+
+    private static final long LENGTH_NANOS = LENGTH.toNanos();
+
+    private final String service;
+    private final LongSupplier nanos;
+    private final InstantSource clock;
+    private final Map<String, Peer> peers = new HashMap<>();
+    private volatile long until;
+    private volatile long completeSince = Long.MAX_VALUE;
+    private volatile long settledAt;
+    private boolean isNew = true;
+    private long olderVersionUntil;
+
+    private record Peer(String service, long firstHeard, long lastHeard) {}
+
+    AnnouncementLease(String service, LongSupplier nanos, InstantSource clock) {
+        this.service = service;
+        this.nanos = nanos;
+        this.clock = clock;
+        until = nanos.getAsLong();
+        olderVersionUntil = until - LENGTH_NANOS;
+    }
+
+    /** Whether this instance has the lease. */
+    public boolean holds() {
+        return until - nanos.getAsLong() > 0;
+    }
+
+    /**
+     * Whether it has the lease, and has had time to learn of all other instances, as they have of
+     * it.
+     */
+    public boolean isSettled() {
+        return holds() && until - settledAt >= LENGTH_NANOS;
+    }
+
+    /**
+     * Since when, in microseconds, this instance has heard of every change in its service. {@link
+     * Long#MAX_VALUE} without the lease, or while another instance may make changes in silence.
+     */
+    public long completeSince() {
+        return holds() ? completeSince : Long.MAX_VALUE;
+    }
+
+    /** Ends the lease, because messages may be missed from now on. */
+    synchronized void end() {
+        until = nanos.getAsLong();
+        completeSince = Long.MAX_VALUE;
+        isNew = true;
+    }
+
+    /** Notes a new subscription. Instances may have left unheard before it. */
+    synchronized void begin() {
+        end();
+        long now = nanos.getAsLong();
+        peers.values().removeIf(peer -> now - peer.lastHeard() > LENGTH_NANOS);
+    }
+
+    /** Renews the lease by an own beat that has come back. */
+    synchronized void renew(long sentAt) {
+        if (isNew) {
+            settledAt = nanos.getAsLong() + LENGTH_NANOS;
+            isNew = false;
+        }
+        if (hasSilentPeer(sentAt)) {
+            completeSince = Long.MAX_VALUE;
+        } else if (completeSince == Long.MAX_VALUE) {
+            completeSince = Micros.of(clock.instant());
+        }
+        until = sentAt + LENGTH_NANOS;
+    }
+
+    /** Notes a beat of another instance. */
+    synchronized void heard(String instance, String itsService) {
+        long now = nanos.getAsLong();
+        Peer known = peers.get(instance);
+        peers.put(instance, new Peer(itsService, known == null ? now : known.firstHeard(), now));
+    }
+
+    /** Notes an instance of a release that does not announce the writes of callers. */
+    synchronized void heardOlderVersion() {
+        olderVersionUntil = nanos.getAsLong() + LENGTH_NANOS;
+        completeSince = Long.MAX_VALUE;
+    }
+
+    /** Notes that another instance has stopped in order. */
+    synchronized void left(String instance) {
+        peers.remove(instance);
+    }
+
+    /** Whether no other instance of this service is known, not even a silent one. */
+    synchronized boolean isAlone() {
+        return peers.values().stream().noneMatch(peer -> peer.service().equals(service));
+    }
+
+    /** The other instances that may have a lease, each with the nanoseconds that it has left. */
+    synchronized Map<String, Long> holders(Audience audience) {
+        long now = nanos.getAsLong();
+        Map<String, Long> holders = new HashMap<>();
+        peers.forEach((instance, peer) -> {
+            long left = peer.lastHeard() + LENGTH_NANOS - now;
+            if (left > 0 && (audience == Audience.PLATFORM || peer.service().equals(service))) {
+                holders.put(instance, left);
+            }
+        });
+        return holders;
+    }
+
+    /**
+     * A silent instance has crashed, or works without Redis. It counts until it is heard again or
+     * replaced. One that has crashed may have committed a change without announcing it.
+     */
+    private boolean hasSilentPeer(long now) {
+        List<Peer> own =
+                peers.values().stream().filter(peer -> peer.service().equals(service)).toList();
+        boolean found =
+                olderVersionUntil - now > 0 || own.stream().anyMatch(peer -> isSilent(peer, now));
+        peers.values()
+                .removeIf(peer ->
+                        isSilent(peer, now)
+                                && (!peer.service().equals(service)
+                                        || now - peer.lastHeard() > LONGEST_KEPT.toNanos()
+                                        || own.stream()
+                                                .anyMatch(other ->
+                                                        other.firstHeard() - peer.lastHeard()
+                                                                > 0)));
+        return found;
+    }
+
+    private static boolean isSilent(Peer peer, long now) {
+        return now - peer.lastHeard() > LENGTH_NANOS;
+    }
+}

@@ -1,0 +1,14 @@
+package com.rechain.dao.platform.storage.announce;
+
+/** Applies announcements to the memory of this instance. */
+@FunctionalInterface
+public interface AnnouncementListener {
+    /** Applies one announcement, or ignores it. It may come twice. Must not block. */
+    void heard(String announcement);
+
+    /** Called after a gap in which announcements may have been missed. Must not block. */
+    default void missed() {}
+
+    /** Called once a second, on a thread that may block for a moment. */
+    default void everySecond() {}
+}

@@ -1,0 +1,228 @@
+package com.rechain.dao.platform.storage.announce;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import io.vertx.mutiny.redis.client.Command;
+import io.vertx.mutiny.redis.client.Redis;
+import io.vertx.mutiny.redis.client.Request;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.interceptor.Interceptor;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends announcements to other instances over Redis pub/sub, receives theirs, and keeps the lease.
+ */
+@ApplicationScoped
+public class Announcements {
+    private static final Logger LOG = Logger.getLogger(Announcements.class);
+    private static final String PLATFORM_CHANNEL = "dao:instances";
+    private static final long BEAT_EVERY_MILLIS = AnnouncementLease.LENGTH.toMillis() / 2;
+
+    private final String instance = Ids.next().toString();
+    private final List<AnnouncementListener> listeners = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("announcements").factory());
+    private final Redis redis;
+    private final BestEffortRedis bestEffort;
+    private final String service;
+    private final AnnouncementLease lease;
+    private final Receipts receipts;
+    private volatile @Nullable Subscription current;
+
+    public Announcements(
+            Redis redis,
+            BestEffortRedis bestEffort,
+            Clock clock,
+            MeterRegistry metrics,
+            @ConfigProperty(name = "quarkus.application.name") String service) {
+        this.redis = redis;
+        this.bestEffort = bestEffort;
+        this.service = service;
+        lease = new AnnouncementLease(service, System::nanoTime, clock);
+        receipts = new Receipts(lease);
+        metrics.gauge("dao.announcements.lease", lease, own -> own.holds() ? 1 : 0);
+    }
+
+    /** Runs after the listeners are created, so that none of them misses a message. */
+    public void start(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent event) {
+        timer.scheduleWithFixedDelay(this::tick, 0, BEAT_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    public void stop(@Observes ShutdownEvent event) {
+        timer.shutdownNow();
+        Subscription subscription = current;
+        if (subscription != null) {
+            subscription.end();
+            bestEffort.send(publishing(PLATFORM_CHANNEL, "bye " + instance));
+        }
+    }
+
+    public AnnouncementLease lease() {
+        return lease;
+    }
+
+    /**
+     * The channel of this service. A line that is published there is an announcement that waits for
+     * no one.
+     */
+    public String channel() {
+        return "dao:" + service + ":invalidate";
+    }
+
+    /** Whether messages are arriving. */
+    public boolean isReceiving() {
+        Subscription subscription = current;
+        return subscription != null && subscription.isReceiving();
+    }
+
+    public void listen(AnnouncementListener listener) {
+        listeners.add(listener);
+    }
+
+    /** Whether another instance of this service may be running. */
+    public boolean hasPeers() {
+        return !lease.isSettled() || !lease.isAlone();
+    }
+
+    /**
+     * Applies announcements of one line each here, and sends them. Never blocks.
+     *
+     * @return completes when all instances have applied them or have lost their lease; with true if
+     *     it is certain that every instance with a lease has them
+     */
+    public CompletableFuture<Boolean> tell(Audience audience, List<String> announcements) {
+        announcements.forEach(this::apply);
+        Receipts.Awaited awaited = receipts.expect(audience);
+        publish(
+                audience == Audience.PLATFORM ? PLATFORM_CHANNEL : channel(),
+                "tell "
+                        + instance
+                        + " "
+                        + awaited.number()
+                        + " "
+                        + String.join("\n", announcements));
+        return awaited.heardByAll();
+    }
+
+    private void tick() {
+        try {
+            Subscription subscription = current;
+            if (subscription == null || subscription.isLost()) {
+                subscribeAgain(subscription);
+            } else if (subscription.isReceiving()) {
+                beat();
+            }
+            listeners.forEach(AnnouncementListener::everySecond);
+        } catch (RuntimeException e) {
+            LOG.debugf("Failed to check the announcements; will retry: %s", e.toString());
+        }
+    }
+
+    private void subscribeAgain(@Nullable Subscription lost) {
+        if (lost != null) {
+            lost.end();
+        }
+        Subscription fresh =
+                new Subscription(
+                        List.of(channel(), PLATFORM_CHANNEL, channelOf(instance)), new Messages());
+        current = fresh;
+        fresh.begin(redis);
+    }
+
+    private void beat() {
+        send(
+                publishing(
+                        PLATFORM_CHANNEL,
+                        "beat " + instance + " " + System.nanoTime() + " " + service));
+    }
+
+    /**
+     * One slow answer of Redis must not drop a message while the others go on renewing their
+     * leases.
+     */
+    private void publish(String channel, String message) {
+        if (lease.holds()) {
+            send(publishing(channel, message));
+        } else {
+            bestEffort.sendLater(publishing(channel, message));
+        }
+    }
+
+    private void send(Request request) {
+        redis.send(request)
+                .subscribe()
+                .with(_ -> {}, e -> LOG.debugf("Failed to publish: %s", e.toString()));
+    }
+
+    private static Request publishing(String channel, String message) {
+        return Request.cmd(Command.PUBLISH).arg(channel).arg(message);
+    }
+
+    private static String channelOf(String instance) {
+        return "dao:instance:" + instance;
+    }
+
+    private void apply(String announcement) {
+        listeners.forEach(listener -> listener.heard(announcement));
+    }
+
+    /** Reads messages: a kind, the sender, a number, and the rest. */
+    private final class Messages implements Subscription.Listener {
+        @Override
+        public void subscribed() {
+            lease.begin();
+            listeners.forEach(AnnouncementListener::missed);
+            beat();
+        }
+
+        @Override
+        public void lost() {
+            lease.end();
+        }
+
+        @Override
+        public void received(String message) {
+            String[] parts = message.split(" ", 4);
+            switch (parts[0]) {
+                case "beat" -> beaten(parts[1], Long.parseLong(parts[2]), parts[3]);
+                case "tell" -> told(parts[1], Long.parseLong(parts[2]), parts[3]);
+                case "ack" -> receipts.received(Long.parseLong(parts[2]), parts[1]);
+                case "bye" -> lease.left(parts[1]);
+                case "echo" -> lease.heardOlderVersion();
+                default -> apply(message);
+            }
+        }
+
+        private void beaten(String sender, long sentAt, String itsService) {
+            if (sender.equals(instance)) {
+                lease.renew(sentAt);
+            } else {
+                lease.heard(sender, itsService);
+            }
+        }
+
+        private void told(String sender, long number, String announcements) {
+            if (sender.equals(instance)) {
+                receipts.received(number, null);
+            } else {
+                announcements.lines().forEach(Announcements.this::apply);
+                publish(channelOf(sender), "ack " + instance + " " + number);
+            }
+        }
+    }
+}

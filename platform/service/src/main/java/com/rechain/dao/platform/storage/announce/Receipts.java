@@ -1,0 +1,81 @@
+package com.rechain.dao.platform.storage.announce;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for the acknowledgements of the announcements of this instance. */
+final class Receipts {
+    private final AnnouncementLease lease;
+    private final Map<Long, Awaited> awaited = new ConcurrentHashMap<>();
+    private final AtomicLong numbers = new AtomicLong();
+
+    Receipts(AnnouncementLease lease) {
+        this.lease = lease;
+    }
+
+    /** One announcement that is on its way. */
+    final class Awaited {
+        private final long number = numbers.incrementAndGet();
+        private final CompletableFuture<Boolean> heardByAll = new CompletableFuture<>();
+        private final Set<String> acknowledged = new HashSet<>();
+        private final Audience audience;
+        private @Nullable Set<String> needed;
+
+        private Awaited(Audience audience) {
+            this.audience = audience;
+        }
+
+        long number() {
+            return number;
+        }
+
+        CompletableFuture<Boolean> heardByAll() {
+            return heardByAll;
+        }
+
+        /**
+         * When the announcement comes back, all earlier beats are known, and so is who has a lease.
+         */
+        private synchronized boolean isCompletedBy(@Nullable String instance) {
+            if (instance == null) {
+                needed = lease.holders(audience).keySet();
+            } else {
+                acknowledged.add(instance);
+            }
+            return needed != null && acknowledged.containsAll(needed);
+        }
+    }
+
+    /** Begins to wait, at most until no instance can still have a lease from before now. */
+    Awaited expect(Audience audience) {
+        Awaited one = new Awaited(audience);
+        // Without a lease of its own, this instance expects that the others cannot renew theirs.
+        long longest =
+                lease.holds()
+                        ? AnnouncementLease.LENGTH.toNanos()
+                        : lease.holders(audience).values().stream().max(Long::compare).orElse(0L);
+        awaited.put(one.number, one);
+        one.heardByAll
+                .completeOnTimeout(false, longest, TimeUnit.NANOSECONDS)
+                .thenRun(() -> awaited.remove(one.number));
+        return one;
+    }
+
+    /**
+     * Notes that an instance has applied an announcement.
+     *
+     * @param instance null for this one
+     */
+    void received(long number, @Nullable String instance) {
+        Awaited one = awaited.get(number);
+        if (one != null && one.isCompletedBy(instance)) {
+            one.heardByAll.complete(lease.isSettled());
+        }
+    }
+}

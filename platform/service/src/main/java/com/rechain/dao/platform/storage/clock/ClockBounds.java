@@ -1,0 +1,45 @@
+package com.rechain.dao.platform.storage.clock;
+
+/**
+ * Between which values another machine's clock is now, by earlier readings of it. Safe for use by
+ * many threads.
+ */
+final class ClockBounds {
+    /** Two clocks drift apart by at most one part in so many. */
+    private static final long DRIFT = 10_000;
+
+    private volatile Reading known;
+
+    /** At {@code nanos} of this process, the clock was between these microseconds. */
+    private record Reading(long nanos, long earliest, long latest) {}
+
+    ClockBounds(long nanos, long earliest, long latest) {
+        known = new Reading(nanos, earliest, latest);
+    }
+
+    /**
+     * Narrows the bounds by a reading that was asked for and answered at these times. A reading
+     * outside the bounds replaces them: the clock was set, or belongs to another server.
+     */
+    synchronized void add(long askedNanos, long micros, long answeredNanos) {
+        long latest = micros + (answeredNanos - askedNanos) / 1_000 + 1;
+        long from = Math.max(micros, earliest(answeredNanos));
+        long to = Math.min(latest, latest(answeredNanos));
+        known =
+                from <= to
+                        ? new Reading(answeredNanos, from, to)
+                        : new Reading(answeredNanos, micros, latest);
+    }
+
+    long earliest(long nanos) {
+        Reading reading = known;
+        long passed = (nanos - reading.nanos()) / 1_000;
+        return reading.earliest() + passed - Math.abs(passed) / DRIFT - 1;
+    }
+
+    long latest(long nanos) {
+        Reading reading = known;
+        long passed = (nanos - reading.nanos()) / 1_000;
+        return reading.latest() + passed + Math.abs(passed) / DRIFT + 1;
+    }
+}

@@ -1,0 +1,77 @@
+package com.rechain.dao.platform.storage.clock;
+
+import com.rechain.dao.platform.time.DatabaseClock;
+import com.rechain.dao.platform.time.Micros;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Tells the time of the primary, on which all commits, heartbeats and cache versions are compared.
+ * It is measured every few seconds and computed in between, so telling it takes no statement.
+ */
+@ApplicationScoped
+public class PrimaryTime {
+    private static final String NOW =
+            "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6))";
+
+    /** Until the first measurement, the primary's clock is taken to be this close to ours. */
+    private static final long ASSUMED_ERROR_MICROS = 1_000_000;
+
+    private static final long LONGEST_WAIT_MICROS = 10_000;
+
+    private final DatabaseClock clock;
+    private final ClockBounds bounds;
+
+    public PrimaryTime(DatabaseClock clock) {
+        this.clock = clock;
+        long now = Micros.of(clock.instant());
+        bounds =
+                new ClockBounds(
+                        System.nanoTime(), now - ASSUMED_ERROR_MICROS, now + ASSUMED_ERROR_MICROS);
+    }
+
+    /** Microseconds that are not after the primary's time: the version of what is read next. */
+    public long earliest() {
+        return bounds.earliest(System.nanoTime());
+    }
+
+    /**
+     * Microseconds that are not before the primary's time: the version of what was just committed.
+     */
+    public long latest() {
+        return bounds.latest(System.nanoTime());
+    }
+
+    /**
+     * Like {@link #earliest}, but waits a moment if the result is then after {@code required}.
+     * Otherwise a value that is loaded right after a change could not be cached.
+     */
+    public long earliestAfter(long required) {
+        long ahead = required - earliest();
+        if (ahead >= 0 && ahead < LONGEST_WAIT_MICROS) {
+            LockSupport.parkNanos((ahead + 10) * 1_000);
+        }
+        return earliest();
+    }
+
+    /** Reads the primary's clock, and corrects the bounds and the service's clock by it. */
+    public void measure(Connection primary) throws SQLException {
+        try (PreparedStatement statement = primary.prepareStatement(NOW)) {
+            // In this order, a delay between the two lines counts as error, not as an offset.
+            long asked = System.nanoTime();
+            long before = Micros.of(Instant.now());
+            try (ResultSet row = statement.executeQuery()) {
+                long answered = System.nanoTime();
+                row.next();
+                long error = (answered - asked) / 2_000;
+                bounds.add(asked, row.getLong(1), answered);
+                clock.adjust(row.getLong(1) - before - error, error);
+            }
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Migrates the schema of a service, either as a separate task before a release, or when the service
+ * starts.
+ */
+@NullMarked
+package com.rechain.dao.platform.storage.migration;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package com.rechain.dao.platform.storage.redis;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Batches lookups. Those that arrive while a call is running are sent together in the next one, so
+ * one connection is enough for any number of callers. Safe for use by many threads.
+ */
+public final class CallBatcher<Q, A> {
+    private static final int LARGEST_GROUP = 500;
+
+    private final Function<List<Q>, CompletableFuture<List<A>>> call;
+    private final Queue<Waiting<Q, A>> waiting = new ArrayDeque<>();
+    private boolean underWay;
+
+    /**
+     * @param call answers a list of questions in their order; its result must always complete
+     */
+    public CallBatcher(Function<List<Q>, CompletableFuture<List<A>>> call) {
+        this.call = call;
+    }
+
+    private record Waiting<Q, A>(Q question, CompletableFuture<A> answer) {}
+
+    /** The answer to {@code question}, available when the call for its group has ended. */
+    public CompletableFuture<A> ask(Q question) {
+        Waiting<Q, A> mine = new Waiting<>(question, new CompletableFuture<>());
+        synchronized (this) {
+            waiting.add(mine);
+            if (underWay) {
+                return mine.answer();
+            }
+            underWay = true;
+        }
+        callAll();
+        return mine.answer();
+    }
+
+    /** Makes calls for one group after the other, until no question is waiting. */
+    private void callAll() {
+        for (List<Waiting<Q, A>> group = next(); !group.isEmpty(); group = next()) {
+            List<Waiting<Q, A>> called = group;
+            CompletableFuture<List<A>> answers =
+                    call.apply(called.stream().map(Waiting::question).toList());
+            if (!answers.isDone()) {
+                answers.whenComplete((found, failure) -> {
+                    answer(called, found, failure);
+                    callAll();
+                });
+                return;
+            }
+            answers.whenComplete((found, failure) -> answer(called, found, failure));
+        }
+    }
+
+    private synchronized List<Waiting<Q, A>> next() {
+        List<Waiting<Q, A>> group = new ArrayList<>();
+        while (group.size() < LARGEST_GROUP && !waiting.isEmpty()) {
+            group.add(waiting.remove());
+        }
+        underWay = !group.isEmpty();
+        return group;
+    }
+
+    private static <Q, A> void answer(
+            List<Waiting<Q, A>> group, @Nullable List<A> answers, @Nullable Throwable failure) {
+        for (int i = 0; i < group.size(); i++) {
+            if (answers == null) {
+                group.get(i)
+                        .answer()
+                        .completeExceptionally(
+                                failure == null
+                                        ? new IllegalStateException("no answers")
+                                        : failure);
+            } else {
+                group.get(i).answer().complete(answers.get(i));
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Access to Redis for callers that can work without it. */
+@NullMarked
+package com.rechain.dao.platform.storage.redis;
+
+import org.jspecify.annotations.NullMarked;

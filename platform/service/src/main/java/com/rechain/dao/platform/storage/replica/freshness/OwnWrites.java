@@ -1,0 +1,137 @@
+package com.rechain.dao.platform.storage.replica.freshness;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.runtime.MemoryFirst;
+import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.storage.announce.AnnouncementListener;
+import com.rechain.dao.platform.storage.announce.Announcements;
+import com.rechain.dao.platform.storage.announce.Audience;
+import com.rechain.dao.platform.storage.clock.PrimaryTime;
+import com.rechain.dao.platform.storage.redis.BestEffortRedis;
+import com.rechain.dao.platform.storage.redis.CallBatcher;
+import com.rechain.dao.platform.storage.replica.monitor.ReplicaConfig;
+import io.quarkus.runtime.BlockingOperationControl;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+/**
+ * Remembers when each signed-in caller last wrote, through any instance. So callers read their own
+ * writes without having to send a token. Writes are announced; an instance that may have missed one
+ * asks Redis.
+ */
+@Startup
+@ApplicationScoped
+public class OwnWrites implements AnnouncementListener {
+    private static final String WROTE = "wrote ";
+
+    /** Time for heartbeats to arrive, and for a lagging replica to be detected. */
+    private static final Duration EXTRA_TIME = Duration.ofSeconds(10);
+
+    /** Each takes about 100 bytes. */
+    private static final int MAX_IN_PROCESS = 50_000;
+
+    private final Cache<UUID, Long> inProcess;
+    private final SharedWrites inRedis;
+    private final Announcements announcements;
+    private final PrimaryTime time;
+    private final long keptMicros;
+    private final CallBatcher<String, Boolean> telling = new CallBatcher<>(this::tell);
+
+    /** The latest write that was dropped from the memory of this process. */
+    private final AtomicLong dropped = new AtomicLong();
+
+    OwnWrites(
+            BestEffortRedis redis,
+            Announcements announcements,
+            PrimaryTime time,
+            ReplicaConfig config,
+            @ConfigProperty(name = "quarkus.application.name") String service) {
+        Duration kept = config.maxLag().plus(EXTRA_TIME);
+        this.announcements = announcements;
+        this.time = time;
+        keptMicros = kept.toNanos() / 1_000;
+        inProcess =
+                Caffeine.newBuilder()
+                        .executor(Runnable::run)
+                        .maximumSize(MAX_IN_PROCESS)
+                        .expireAfterWrite(kept.plus(AnnouncementLease.LONGEST_KEPT))
+                        .<UUID, Long>evictionListener((_, micros, _) ->
+                                dropped.accumulateAndGet(micros == null ? 0 : micros, Math::max))
+                        .build();
+        inRedis = new SharedWrites(redis, service, kept);
+        announcements.listen(this);
+    }
+
+    /**
+     * Notes that {@code caller} has just written something. Only needed for requests without an
+     * access token, such as signing in; all others are noted automatically.
+     */
+    public void note(UUID caller) {
+        note(caller, time.latest()).join();
+    }
+
+    /**
+     * Notes that {@code caller} has written something that was committed before {@code micros}.
+     *
+     * @return completes when no instance can answer the caller with something older
+     */
+    public CompletableFuture<?> note(UUID caller, long micros) {
+        inProcess.asMap().merge(caller, micros, Math::max);
+        CompletableFuture<Boolean> stored = inRedis.note(caller, micros);
+        return announcements.hasPeers()
+                ? CompletableFuture.allOf(stored, telling.ask(WROTE + caller + " " + micros))
+                : CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public void heard(String announcement) {
+        if (announcement.startsWith(WROTE)) {
+            String[] parts = announcement.split(" ", 3);
+            inProcess.asMap().merge(UUID.fromString(parts[1]), Long.parseLong(parts[2]), Math::max);
+        }
+    }
+
+    /**
+     * The caller has written nothing after this instant, however long ago it is. So personal data
+     * of a later version is current. {@link Long#MAX_VALUE} if this instance cannot tell.
+     */
+    public long unchangedSince(UUID caller) {
+        long own = inProcess(caller);
+        return Math.max(own, Math.max(dropped.get(), announcements.lease().completeSince()));
+    }
+
+    /** When {@code caller} last wrote, if a replica may still lack that. */
+    LastWrite of(UUID caller) {
+        long recent = time.earliest() - keptMicros;
+        boolean isComplete = announcements.lease().completeSince() < recent;
+        long own = inProcess(caller);
+        if (isComplete && dropped.get() < recent) {
+            return own < recent ? LastWrite.NONE : LastWrite.at(own);
+        }
+        MemoryFirst.leaveEventLoop();
+        LastWrite known =
+                BlockingOperationControl.isBlockingAllowed()
+                        ? inRedis.find(caller).join()
+                        : LastWrite.UNKNOWN;
+        return own < recent ? known : known.orLater(own);
+    }
+
+    private long inProcess(UUID caller) {
+        return Objects.requireNonNullElse(inProcess.getIfPresent(caller), 0L);
+    }
+
+    private CompletableFuture<List<Boolean>> tell(List<String> writes) {
+        return announcements
+                .tell(Audience.SERVICE, writes)
+                .thenApply(heard -> Collections.nCopies(writes.size(), heard));
+    }
+}

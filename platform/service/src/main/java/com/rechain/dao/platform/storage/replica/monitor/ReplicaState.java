@@ -1,0 +1,30 @@
+package com.rechain.dao.platform.storage.replica.monitor;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * The state of the replica at the last check.
+ *
+ * @param reachable whether it answered the last check
+ * @param beatMicros the newest heartbeat on the replica; it has applied every commit before that
+ *     instant
+ * @param lagMicros how far this is behind the newest known heartbeat on the primary
+ */
+public record ReplicaState(boolean reachable, long beatMicros, long lagMicros) {
+    static final ReplicaState UNKNOWN = new ReplicaState(false, 0, 0);
+
+    /** Whether a read that must include everything up to {@code freshness} may use the replica. */
+    public boolean serves(long freshness, long maxLagMicros) {
+        return reachable && lagMicros <= maxLagMicros && beatMicros > freshness;
+    }
+
+    /** Whether the replica has applied every commit before {@code instant}. */
+    public boolean shows(Instant instant) {
+        return beatMicros > ChronoUnit.MICROS.between(Instant.EPOCH, instant);
+    }
+
+    ReplicaState unreachable() {
+        return new ReplicaState(false, beatMicros, lagMicros);
+    }
+}

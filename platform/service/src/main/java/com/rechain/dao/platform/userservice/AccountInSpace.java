@@ -1,8 +1,0 @@
-package com.rechain.dao.platform.userservice;
-
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import java.util.UUID;
-
-/** An account and a space. */
-@JsonIgnoreProperties(ignoreUnknown = true)
-public record AccountInSpace(UUID spaceId, UUID accountId) {}

@@ -1,9 +1,0 @@
-/**
- * Weights are whole numbers of a smallest unit. {@link com.rechain.dao.platform.weight.WeightScale}
- * turns them into the amounts that people read and write, and {@link
- * com.rechain.dao.platform.weight.RuleAmounts} converts those in rules to other decimals.
- */
-@NullMarked
-package com.rechain.dao.platform.weight;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,116 @@
+package com.rechain.dao.platform.storage.announce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AnnouncementLeaseTest {
+    private static final long SECOND = 1_000_000_000;
+    private static final long INCOMPLETE = Long.MAX_VALUE;
+
+    private long now;
+
+    private final AnnouncementLease lease =
+            new AnnouncementLease("voting", () -> now, () -> Instant.EPOCH.plusNanos(now));
+
+    @Test
+    void theLeaseCountsFromTheSendingOfABeat() {
+        assertThat(lease.holds()).isFalse();
+
+        now = 3 * SECOND / 2;
+        lease.renew(0);
+        assertThat(lease.holds()).isTrue();
+
+        now = 2 * SECOND;
+        assertThat(lease.holds()).isFalse();
+        assertThat(lease.completeSince()).isEqualTo(INCOMPLETE);
+    }
+
+    @Test
+    void aNewSubscriberIsSettledOnceAllOthersHaveHadTimeToBeat() {
+        beatAt(0);
+        assertThat(lease.isSettled()).isFalse();
+
+        beatAt(2);
+        assertThat(lease.isSettled()).isTrue();
+    }
+
+    @Test
+    void aPauseLosesNothingButANewSubscriptionDoes() {
+        beatAt(0);
+        beatAt(60);
+        assertThat(lease.completeSince()).isZero();
+
+        lease.begin();
+        beatAt(61);
+        assertThat(lease.completeSince()).isEqualTo(61_000_000);
+    }
+
+    @Test
+    void aSilentInstanceOfTheServiceCountsUntilItIsReplaced() {
+        lease.heard("crashed", "voting");
+        lease.heard("stranger", "media");
+        beatAt(0);
+
+        beatAt(30);
+        assertThat(lease.completeSince()).isEqualTo(INCOMPLETE);
+
+        lease.heard("its successor", "voting");
+        beatAt(31);
+        beatAt(32);
+        assertThat(lease.completeSince()).isEqualTo(32_000_000);
+    }
+
+    @Test
+    void anInstanceThatSaysGoodbyeLeavesNoGap() {
+        lease.heard("other", "voting");
+        beatAt(0);
+
+        lease.left("other");
+        beatAt(30);
+
+        assertThat(lease.completeSince()).isZero();
+        assertThat(lease.isAlone()).isTrue();
+    }
+
+    @Test
+    void besideAnOlderReleaseNothingIsComplete() {
+        beatAt(0);
+
+        lease.heardOlderVersion();
+        beatAt(1);
+        assertThat(lease.completeSince()).isEqualTo(INCOMPLETE);
+
+        beatAt(3);
+        assertThat(lease.completeSince()).isEqualTo(3_000_000);
+    }
+
+    @Test
+    void anAnnouncementWaitsForThoseOfItsAudienceThatMayHaveALease() {
+        lease.heard("stopped", "voting");
+        beatAt(0);
+        beatAt(3);
+        lease.heard("running", "voting");
+        lease.heard("stranger", "media");
+        Receipts receipts = new Receipts(lease);
+        Receipts.Awaited inService = receipts.expect(Audience.SERVICE);
+        Receipts.Awaited everywhere = receipts.expect(Audience.PLATFORM);
+
+        for (Receipts.Awaited one : List.of(inService, everywhere)) {
+            receipts.received(one.number(), "running");
+            assertThat(one.heardByAll().getNow(false)).isFalse();
+            receipts.received(one.number(), null);
+        }
+
+        assertThat(inService.heardByAll()).isCompletedWithValue(true);
+        assertThat(everywhere.heardByAll().join()).isFalse();
+    }
+
+    private void beatAt(int second) {
+        now = second * SECOND;
+
+        lease.renew(now);
+    }
+}

@@ -1,5 +1,0 @@
-/** Casts, previews and lists ballots over HTTP. */
-@NullMarked
-package com.rechain.dao.voting.ballot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Hands voters their credentials, and checks encrypted ballots before the writer gets them. */
-@NullMarked
-package com.rechain.dao.voting.ballot.secret;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,65 @@
+package com.rechain.dao.voting.box;
+
+import com.rechain.dao.platform.runtime.failure.Unavailability;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.proposal.ProposalTitlesClient;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the titles of votes whose box was created by a release that did not store them, and stores
+ * them for the next time.
+ */
+@ApplicationScoped
+public class TitleLookup {
+    private static final String TITLE =
+            "SELECT title FROM box WHERE proposal_id = ? AND title IS NOT NULL";
+
+    private final ProposalTitlesClient proposals;
+    private final PrimaryFirstReads reads;
+    private final Primary primary;
+
+    TitleLookup(ProposalTitlesClient proposals, PrimaryFirstReads reads, Primary primary) {
+        this.reads = reads;
+        this.proposals = proposals;
+        this.primary = primary;
+    }
+
+    /** The title of one proposal; null if it cannot be found at the moment. */
+    public @Nullable String of(UUID proposalId) {
+        return reads.read(connection ->
+                        Sql.of(TITLE).with(proposalId).first(connection, row -> row.getString(1)))
+                .orElseGet(() -> find(List.of(proposalId)).get(proposalId));
+    }
+
+    /** The titles of up to 100 proposals, as far as proposal-service can tell them now. */
+    public Map<UUID, String> find(List<UUID> proposalIds) {
+        if (proposalIds.isEmpty()) {
+            return Map.of();
+        }
+        Map<UUID, String> titles = proposals.titles(proposalIds);
+        try {
+            primary.call(connection -> store(connection, titles));
+        } catch (IllegalStateException e) {
+            // The list can be shown without the primary.
+            if (!Unavailability.isCauseOf(e)) {
+                throw e;
+            }
+        }
+        return titles;
+    }
+
+    private static int store(Connection connection, Map<UUID, String> titles) throws SQLException {
+        for (Map.Entry<UUID, String> title : titles.entrySet()) {
+            BoxRows.addTitle(connection, title.getKey(), title.getValue());
+        }
+        return titles.size();
+    }
+}

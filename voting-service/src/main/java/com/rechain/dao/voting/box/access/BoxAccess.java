@@ -1,0 +1,103 @@
+package com.rechain.dao.voting.box.access;
+
+import com.rechain.dao.platform.domain.member.Memberships;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.electorate.ElectorateReads;
+import com.rechain.dao.voting.box.space.SpaceVisibility;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * Checks who may see a box. In a private space, only present members may see its boxes and vote.
+ * For all others, also for members who left after the vote began, the box does not exist.
+ */
+@ApplicationScoped
+public class BoxAccess {
+    private final Boxes boxes;
+    private final SpaceVisibility visibility;
+    private final ElectorateReads electorate;
+    private final Memberships members;
+
+    BoxAccess(
+            Boxes boxes,
+            SpaceVisibility visibility,
+            ElectorateReads electorate,
+            Memberships members) {
+        this.boxes = boxes;
+        this.visibility = visibility;
+        this.electorate = electorate;
+        this.members = members;
+    }
+
+    /**
+     * The box of a proposal, if this user may see it. An empty user id stands for a caller who is
+     * not signed in.
+     */
+    public Optional<Box> find(UUID proposalId, Optional<UUID> userId) {
+        return boxes.find(proposalId).filter(box -> maySee(box, userId));
+    }
+
+    /**
+     * The box of a proposal, if it is in memory and this user is known to see it. Then the caller
+     * does not need {@link #find}. Never blocks.
+     */
+    public Optional<Box> known(UUID proposalId, UUID userId) {
+        return boxes.known(proposalId)
+                .filter(box ->
+                        visibility.isKnownPublic(box.spaceId())
+                                || members.isKnownMember(box.spaceId(), userId));
+    }
+
+    /**
+     * The Cache-Control header for responses about a box: those of private spaces are never cached.
+     */
+    public String cacheControl(Box box) {
+        return visibility.isPrivate(box.spaceId()) ? Caching.NO_STORE : Caching.FOR_EVERYONE;
+    }
+
+    /**
+     * Whether a voter of a space may still see its votes: those of a private space are hidden from
+     * former members. Without user-service, voters count as members.
+     */
+    public boolean isOpenTo(UUID spaceId, UUID voterId) {
+        return !visibility.isPrivate(spaceId)
+                || !(members.find(spaceId, voterId) instanceof Membership.NotMember);
+    }
+
+    /** Whether this user may see a box that the caller has read already. */
+    public boolean maySee(Box box, Optional<UUID> userId) {
+        return seenBy(userId).test(box);
+    }
+
+    /** The same for the boxes of one request. It looks each membership up once. */
+    public Predicate<Box> seenBy(Optional<UUID> userId) {
+        Map<UUID, Membership> known = new HashMap<>();
+        return box ->
+                !visibility.isPrivate(box.spaceId())
+                        || userId.filter(user ->
+                                        isMember(
+                                                box,
+                                                user,
+                                                known.computeIfAbsent(
+                                                        box.spaceId(),
+                                                        space -> members.find(space, user))))
+                                .isPresent();
+    }
+
+    private boolean isMember(Box box, UUID user, Membership membership) {
+        return switch (membership) {
+            case Membership.Member _ -> true;
+            case Membership.NotMember _ -> false;
+            // Without user-service the vote goes on: voters of the frozen electorate count as
+            // members.
+            case Membership.Unknown _ -> electorate.isVoter(box.proposalId(), user);
+        };
+    }
+}

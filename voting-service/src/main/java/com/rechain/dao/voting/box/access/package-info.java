@@ -1,0 +1,4 @@
+@NullMarked
+package com.rechain.dao.voting.box.access;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,66 @@
+package com.rechain.dao.voting.box.ballot;
+
+import java.time.Instant;
+
+/** The outcome of a ballot. The first four are sent only after the commit that they report. */
+public sealed interface CastOutcome {
+
+    /** The voter's first ballot is stored. */
+    record Accepted(String receipt) implements CastOutcome {}
+
+    /** The ballot replaced an earlier one. */
+    record Replaced(String receipt) implements CastOutcome {}
+
+    /** The current ballot already has this choice and this reason. */
+    record Repeated(String receipt) implements CastOutcome {}
+
+    /** The idempotency key was used before, with the same request. */
+    record Replayed(String receipt) implements CastOutcome {}
+
+    /** The idempotency key was used before, with another request. */
+    record KeyReused() implements CastOutcome {}
+
+    record NotEligible() implements CastOutcome {}
+
+    /**
+     * The voter has no own weight, and all who delegated weight to the voter have voted themselves.
+     */
+    record NoWeightLeft() implements CastOutcome {}
+
+    record AlreadyVoted(int revision, Instant castAt) implements CastOutcome {}
+
+    record NotOpen(String state, Instant startsAt, Instant endsAt) implements CastOutcome {}
+
+    /** Nothing was written: too many ballots are queued, or this one was queued for too long. */
+    record Overloaded() implements CastOutcome {}
+
+    /** Nothing was written: the primary database is not available. */
+    record Unavailable() implements CastOutcome {}
+
+    /**
+     * The connection to the primary was lost during the commit. The same request may be sent again;
+     * it gets the final answer.
+     */
+    record Unresolved() implements CastOutcome {}
+
+    /** This ballot could not be written. The cause is on the server's side. */
+    record Failed() implements CastOutcome {}
+
+    /** The outcome's name in metrics. */
+    default String label() {
+        return switch (this) {
+            case Accepted _ -> "accepted";
+            case Replaced _ -> "replaced";
+            case Repeated _, Replayed _ -> "replayed";
+            case KeyReused _ -> "key-reused";
+            case NotEligible _ -> "not-eligible";
+            case NoWeightLeft _ -> "no-weight-left";
+            case AlreadyVoted _ -> "already-voted";
+            case NotOpen _ -> "state-conflict";
+            case Overloaded _ -> "overloaded";
+            case Unavailable _ -> "unavailable";
+            case Unresolved _ -> "unresolved";
+            case Failed _ -> "failed";
+        };
+    }
+}

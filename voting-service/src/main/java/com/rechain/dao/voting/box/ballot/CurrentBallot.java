@@ -1,0 +1,40 @@
+package com.rechain.dao.voting.box.ballot;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ballot of a voter that counts at the moment, with its receipt.
+ *
+ * @param weight the weight that the ballot has now; the receipt has the weight from when it was
+ *     cast
+ */
+public record CurrentBallot(
+        int revision,
+        String choice,
+        @Nullable String reasonHash,
+        BigInteger weight,
+        Instant castAt,
+        String receipt) {
+
+    public static CurrentBallot of(Receipt receipt) {
+        return new CurrentBallot(
+                receipt.revision(),
+                receipt.choice(),
+                receipt.reasonHash(),
+                receipt.weight(),
+                receipt.castAt(),
+                receipt.canonical());
+    }
+
+    public CurrentBallot carrying(BigInteger less) {
+        return new CurrentBallot(revision, choice, reasonHash, less, castAt, receipt);
+    }
+
+    /** Whether a new ballot has the same choice and the same reason as this one. */
+    public boolean says(SubmittedBallot cast) {
+        return choice.equals(cast.choice()) && Objects.equals(reasonHash, cast.reasonHash());
+    }
+}

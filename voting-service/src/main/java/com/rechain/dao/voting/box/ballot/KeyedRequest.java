@@ -1,0 +1,18 @@
+package com.rechain.dao.voting.box.ballot;
+
+import java.util.UUID;
+
+/**
+ * A request with an idempotency key.
+ *
+ * @param requestHash SHA-256 in hexadecimal over what was asked
+ */
+public record KeyedRequest(UUID proposalId, UUID voterId, String key, String requestHash) {
+
+    /** An idempotency key is unique within its proposal and voter. */
+    public record Slot(UUID proposalId, UUID voterId, String key) {}
+
+    public Slot slot() {
+        return new Slot(proposalId, voterId, key);
+    }
+}

@@ -1,0 +1,88 @@
+package com.rechain.dao.voting.box.ballot;
+
+import com.rechain.dao.tally.record.BallotLabel;
+import com.rechain.dao.tally.record.RecordedBallot;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A voter's proof of the stored ballot. Its text is made once, stored with the ballot and always
+ * sent as it was stored, so that its signature covers exactly this text.
+ */
+public record Receipt(
+        UUID proposalId,
+        UUID voterId,
+        @Schema(description = "Counts the voter's ballots on this proposal, from 1") int revision,
+        @Schema(ref = "Choice") String choice,
+        @Schema(ref = "Sha256", description = "Of the reason, where there is one")
+                @Nullable String reasonHash,
+        @Schema(ref = "WholeNumber") BigInteger weight,
+        @Schema(ref = "Sha256", description = "Of the proposal's frozen rules") String rulesHash,
+        @Schema(
+                        description =
+                                "32 random hexadecimal digits, so that the choice cannot be guessed from the hash",
+                        examples = "5f1c9be03a7d42f8a6c1de9470b2835e")
+                String nonce,
+        Instant castAt,
+        @Schema(
+                        ref = "Sha256",
+                        description = "Of the receipt's other fields in canonical form (RFC 8785)")
+                String ballotHash) {
+
+    public static Receipt of(SubmittedBallot cast, int revision, BigInteger weight) {
+        Receipt unhashed =
+                new Receipt(
+                        cast.box().proposalId(),
+                        cast.voterId(),
+                        revision,
+                        cast.choice(),
+                        cast.reasonHash(),
+                        weight,
+                        cast.box().rulesHash(),
+                        cast.nonce(),
+                        cast.receivedAt(),
+                        "");
+        return unhashed.withHash(unhashed.ballot().hash());
+    }
+
+    private Receipt withHash(String hash) {
+        return new Receipt(
+                proposalId,
+                voterId,
+                revision,
+                choice,
+                reasonHash,
+                weight,
+                rulesHash,
+                nonce,
+                castAt,
+                hash);
+    }
+
+    /** The canonical receipt (RFC 8785), which is the body of the response. */
+    public String canonical() {
+        return ballot().receipt(ballotHash);
+    }
+
+    /** The record that stands before this ballot in the log. */
+    public BallotLabel label() {
+        return new BallotLabel(proposalId, voterId, revision, nonce, ballotHash);
+    }
+
+    /** The part of the receipt that is hashed. */
+    RecordedBallot ballot() {
+        return new RecordedBallot(
+                proposalId,
+                voterId,
+                revision,
+                choice,
+                reasonHash,
+                weight,
+                rulesHash,
+                nonce,
+                castAt);
+    }
+}

@@ -1,0 +1,121 @@
+package com.rechain.dao.voting.box.ballot;
+
+import com.rechain.dao.platform.request.TraceContext;
+import com.rechain.dao.platform.telemetry.TraceStep;
+import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.voting.box.Box;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ballot that is not stored yet. Its choice is valid in its voting system; whether the ballot is
+ * accepted is decided in the transaction that writes it.
+ *
+ * @param choice canonical text of a choice that is valid under the box's frozen rules
+ * @param receivedAt the instant that decides whether the ballot is in time
+ * @param nonce 32 random hexadecimal digits
+ * @param request the request's idempotency key, if it has one
+ * @param traceparent the trace that the ballot's event belongs to
+ * @param byLink whether it was cast with the personal link of a mail
+ * @param encrypted the checked text of a secret ballot, whose hash is the choice
+ */
+public record SubmittedBallot(
+        Box box,
+        UUID voterId,
+        String choice,
+        @Nullable String reason,
+        @Nullable String reasonHash,
+        Instant receivedAt,
+        String nonce,
+        @Nullable KeyedRequest request,
+        @Nullable String traceparent,
+        boolean byLink,
+        @Nullable String encrypted) {
+
+    public SubmittedBallot(
+            Box box,
+            UUID voterId,
+            Choice choice,
+            @Nullable String reason,
+            Instant receivedAt,
+            @Nullable KeyedRequest request,
+            @Nullable String traceparent) {
+        this(
+                box,
+                voterId,
+                choice.canonical(),
+                reason,
+                reason == null ? null : Sha256.hex(reason),
+                receivedAt,
+                Nonces.next(),
+                request,
+                traceparent,
+                false,
+                null);
+    }
+
+    /** A secret ballot. Its proofs must be checked before the writer gets it. */
+    public static SubmittedBallot secret(
+            Box box,
+            UUID voterId,
+            String text,
+            Instant receivedAt,
+            @Nullable KeyedRequest request,
+            @Nullable String traceparent) {
+        return new SubmittedBallot(
+                box,
+                voterId,
+                EncryptedChoice.of(text).canonical(),
+                null,
+                null,
+                receivedAt,
+                Nonces.next(),
+                request,
+                traceparent,
+                false,
+                text);
+    }
+
+    /** The same ballot, cast with the personal link of a mail. */
+    public SubmittedBallot withLink() {
+        return new SubmittedBallot(
+                box,
+                voterId,
+                choice,
+                reason,
+                reasonHash,
+                receivedAt,
+                nonce,
+                request,
+                traceparent,
+                true,
+                encrypted);
+    }
+
+    /** The same ballot, with an event that belongs to the trace of {@code step}. */
+    public SubmittedBallot within(TraceStep step) {
+        return step.trace().map(TraceContext::traceparent).map(this::under).orElse(this);
+    }
+
+    private SubmittedBallot under(String parent) {
+        return new SubmittedBallot(
+                box,
+                voterId,
+                choice,
+                reason,
+                reasonHash,
+                receivedAt,
+                nonce,
+                request,
+                parent,
+                byLink,
+                encrypted);
+    }
+
+    public BallotKey key() {
+        return new BallotKey(box.proposalId(), voterId);
+    }
+}

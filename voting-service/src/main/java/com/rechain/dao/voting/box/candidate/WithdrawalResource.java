@@ -1,0 +1,114 @@
+package com.rechain.dao.voting.box.candidate;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.space.SpaceRoles;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The HTTP route by which admins enter that a candidate has withdrawn. */
+@Path("/api/v1/proposals/{id}/withdrawals/{choice}")
+@Tag(name = "votes")
+@Authenticated
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class WithdrawalResource {
+
+    private final BoxAccess boxes;
+    private final SpaceRoles roles;
+    private final WithdrawalService withdrawals;
+    private final CurrentCaller caller;
+
+    WithdrawalResource(
+            BoxAccess boxes,
+            SpaceRoles roles,
+            WithdrawalService withdrawals,
+            CurrentCaller caller) {
+        this.boxes = boxes;
+        this.roles = roles;
+        this.withdrawals = withdrawals;
+        this.caller = caller;
+    }
+
+    @PUT
+    @Operation(
+            operationId = "withdrawCandidate",
+            summary = "Enters that a candidate has withdrawn from an election",
+            description =
+                    "Possible until the vote ends. It goes into the public log, and cannot be undone. Ballots that name the candidate stay valid.")
+    @APIResponse(
+            responseCode = "200",
+            description = "All who have withdrawn",
+            content =
+                    @Content(schema = @Schema(implementation = WithdrawalOutcome.Withdrawn.class)))
+    @APIResponse(responseCode = "403", description = "forbidden: you are no owner or admin")
+    @APIResponse(
+            responseCode = "404",
+            description =
+                    "not-found: no such proposal or candidate, or you are no member of its space")
+    @APIResponse(
+            responseCode = "409",
+            description = "state-conflict: the vote is no election, or is over")
+    @APIResponse(
+            responseCode = "503",
+            description = "unavailable: the membership cannot be checked now")
+    public Response withdraw(
+            @PathParam("id") UUID proposalId,
+            @Parameter(description = "The candidate's number among the choices, from 1")
+                    @PathParam("choice")
+                    int choice) {
+        UUID userId = caller.require().userId();
+        return boxes.find(proposalId, Optional.of(userId))
+                .map(box -> asAdmin(box, choice, userId))
+                .orElseGet(CacheableResponses::noProposal);
+    }
+
+    private Response asAdmin(Box box, int choice, UUID userId) {
+        return roles.refuses(
+                        box.spaceId(),
+                        userId,
+                        SpaceRole.ADMIN,
+                        "Only owners and admins enter that a candidate has withdrawn.")
+                .map(ProblemResponses::of)
+                .orElseGet(() -> response(withdrawals.withdraw(box, choice, userId)));
+    }
+
+    private static Response response(WithdrawalOutcome outcome) {
+        return switch (outcome) {
+            case WithdrawalOutcome.Withdrawn all -> Response.ok(all).build();
+            case WithdrawalOutcome.NoCandidate _ ->
+                    ProblemResponses.of(
+                            PlatformProblem.NOT_FOUND.with(
+                                    "The election has no candidate with this number."));
+            case WithdrawalOutcome.NoElection _ ->
+                    ProblemResponses.of(
+                            PlatformProblem.STATE_CONFLICT.with(
+                                    "This vote fills no seats, so it has no candidates. To change its options, cancel it and publish a copy."));
+            case WithdrawalOutcome.TooLate(String state) ->
+                    ProblemResponses.of(
+                            PlatformProblem.STATE_CONFLICT
+                                    .with(
+                                            "The election is over, so a candidate can no longer withdraw.")
+                                    .and("state", state));
+        };
+    }
+}

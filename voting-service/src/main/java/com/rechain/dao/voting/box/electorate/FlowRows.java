@@ -1,0 +1,56 @@
+package com.rechain.dao.voting.box.electorate;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.voting.box.electorate.VoterView.FlowView;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** The SQL that reads the flows of delegated weight. */
+final class FlowRows {
+    private static final String SHOWN =
+            """
+            SELECT flow_no, owner_id, amount, path, overridden_by FROM electorate_flow
+            WHERE proposal_id = ? AND %s = ? AND flow_no > ? ORDER BY flow_no LIMIT ?\
+            """;
+
+    private FlowRows() {}
+
+    /** Selects up to {@code limit} flows of a voter with numbers above {@code after}. */
+    record FlowQuery(UUID proposalId, UUID voterId, int after, int limit) {}
+
+    static List<FlowView> received(Connection connection, FlowQuery query) throws SQLException {
+        return shown(connection, "target_id", query);
+    }
+
+    static List<FlowView> given(Connection connection, FlowQuery query) throws SQLException {
+        return shown(connection, "owner_id", query);
+    }
+
+    private static List<FlowView> shown(Connection connection, String column, FlowQuery query)
+            throws SQLException {
+        List<FlowView> flows = new ArrayList<>();
+        try (PreparedStatement select = connection.prepareStatement(SHOWN.formatted(column))) {
+            Columns.set(select, 1, query.proposalId());
+            Columns.set(select, 2, query.voterId());
+            select.setInt(3, query.after());
+            select.setInt(4, query.limit());
+            try (ResultSet row = select.executeQuery()) {
+                while (row.next()) {
+                    flows.add(
+                            new FlowView(
+                                    row.getInt(1),
+                                    Columns.id(row, 2),
+                                    Columns.number(row, 3).toString(),
+                                    row.getString(4),
+                                    Columns.idOrNull(row, 5)));
+                }
+            }
+        }
+        return flows;
+    }
+}

@@ -1,0 +1,61 @@
+package com.rechain.dao.voting.box.electorate;
+
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
+import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Finds a voter's weight as callers may see it. A caller who has just accepted an invitation is
+ * admitted first.
+ */
+@ApplicationScoped
+public class VoterLookup {
+    private final Boxes boxes;
+    private final ElectorateReads electorates;
+    private final InviteeService invitees;
+
+    VoterLookup(Boxes boxes, ElectorateReads electorates, InviteeService invitees) {
+        this.boxes = boxes;
+        this.electorates = electorates;
+        this.invitees = invitees;
+    }
+
+    /** A voter. Only the voter may learn whether there is a ballot. */
+    public record Found(VoterView view, boolean hasBallot) {}
+
+    /**
+     * Empty if the person is not in the electorate.
+     *
+     * @throws ProblemException {@code unavailable} if that depends on user-service, which does not
+     *     answer
+     */
+    public Optional<Found> find(Box box, UUID userId, boolean isCaller) {
+        return electorates
+                .entry(box.proposalId(), userId)
+                .or(() -> isCaller ? admitted(box, userId) : Optional.empty())
+                .map(entry -> {
+                    VoterView view = electorates.explained(box, entry);
+                    return new Found(boxes.isSealed(box) ? view.sealed() : view, entry.hasBallot());
+                });
+    }
+
+    private Optional<ElectorateRows.Entry> admitted(Box box, UUID userId) {
+        return switch (invitees.admit(userId, box)) {
+            case INVITED -> electorates.entry(box.proposalId(), userId);
+            case NOT_INVITED -> Optional.empty();
+            case UNKNOWN ->
+                    throw new ProblemException(
+                            PlatformProblem.UNAVAILABLE
+                                    .with(
+                                            "Your invitations cannot be looked up at the moment. Try again.")
+                                    .retryAfter(Duration.ofSeconds(1)));
+        };
+    }
+}

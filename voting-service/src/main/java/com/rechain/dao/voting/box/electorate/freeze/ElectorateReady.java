@@ -1,0 +1,34 @@
+package com.rechain.dao.voting.box.electorate.freeze;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.tally.record.VoteRecord;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The payload of electorate.ready.v1. */
+record ElectorateReady(
+        UUID proposalId,
+        UUID spaceId,
+        Instant at,
+        long voters,
+        String totalWeight,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int weightDecimals,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String weightUnit,
+        String merkleRoot,
+        Instant readyAt) {
+    static final String TYPE = "electorate.ready.v1";
+
+    /**
+     * The record for the public log.
+     *
+     * @param invitees how many of the last leaves stand for invitees
+     */
+    VoteRecord logRecord(int invitees) {
+        return new VoteRecord(VoteRecord.Kind.ELECTORATE, proposalId)
+                .with("merkleRoot", merkleRoot)
+                .with("invitees", invitees)
+                .with("weightDecimals", weightDecimals)
+                .with("weightUnit", weightUnit);
+    }
+}

@@ -1,0 +1,91 @@
+package com.rechain.dao.voting.box.electorate.freeze;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.voting.box.electorate.store.Voter;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The SQL that writes the entries of an electorate and marks it as READY. */
+final class FrozenEntryRows {
+    private static final String READY =
+            """
+            UPDATE electorate SET state = 'READY', voters = ?, total_weight = ?, merkle_root = ?, ready_at = ?,
+                weight_decimals = ?, weight_unit = ?, proxies = ?, lease_owner = NULL, lease_until = NULL
+            WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
+            """;
+
+    private static final String CLEAR =
+            "DELETE FROM electorate_entry WHERE proposal_id = ? ORDER BY voter_id LIMIT ?";
+    private static final String INSERT =
+            """
+            INSERT INTO electorate_entry (proposal_id, voter_id, own_weight, received_weight, leaf_hash, sources_root)
+            VALUES (?, ?, ?, ?, ?, ?)\
+            """;
+
+    private FrozenEntryRows() {}
+
+    /** Deletes up to {@code limit} entries; returns how many were deleted. */
+    static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
+        try (PreparedStatement clear = connection.prepareStatement(CLEAR)) {
+            Columns.set(clear, 1, proposalId);
+            clear.setInt(2, limit);
+            return clear.executeUpdate();
+        }
+    }
+
+    static void insert(Connection connection, UUID proposalId, List<Voter> voters)
+            throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+            for (Voter voter : voters) {
+                Columns.set(insert, 1, proposalId);
+                Columns.set(insert, 2, voter.voterId());
+                Columns.set(insert, 3, voter.ownWeight());
+                Columns.set(insert, 4, voter.receivedWeight());
+                insert.setBytes(5, voter.leafHash());
+                insert.setBytes(6, bytes(voter.sourcesRoot()));
+                insert.addBatch();
+            }
+            insert.executeBatch();
+        }
+    }
+
+    /**
+     * Ends the lease.
+     *
+     * @throws LeaseLostException if it is lost
+     */
+    static int ready(
+            Connection connection,
+            Lease lease,
+            ElectorateTotals totals,
+            WeightScale scale,
+            Instant now)
+            throws SQLException {
+        try (PreparedStatement ready = connection.prepareStatement(READY)) {
+            ready.setLong(1, totals.voters());
+            Columns.set(ready, 2, totals.totalWeight());
+            ready.setBytes(3, totals.merkleRoot());
+            Columns.set(ready, 4, now);
+            ready.setInt(5, scale.decimals());
+            ready.setString(6, scale.unit());
+            ready.setLong(7, totals.proxies());
+            Columns.set(ready, 8, lease.proposalId());
+            Columns.set(ready, 9, lease.owner());
+            if (ready.executeUpdate() != 1) {
+                throw new LeaseLostException(lease.proposalId());
+            }
+            return 1;
+        }
+    }
+
+    private static byte @Nullable [] bytes(@Nullable String hex) {
+        return hex == null ? null : HexFormat.of().parseHex(hex);
+    }
+}

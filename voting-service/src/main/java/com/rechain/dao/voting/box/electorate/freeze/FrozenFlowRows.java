@@ -1,0 +1,77 @@
+package com.rechain.dao.voting.box.electorate.freeze;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.tally.json.CanonicalJson;
+import com.rechain.dao.tally.power.Flow;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+
+/** The SQL that writes the flows of an electorate. */
+final class FrozenFlowRows {
+    private static final String INSERT =
+            """
+            INSERT INTO electorate_flow (proposal_id, flow_no, owner_id, target_id, amount, path)
+            VALUES (?, ?, ?, ?, ?, ?)\
+            """;
+    private static final String INSERT_VIA =
+            "INSERT INTO electorate_flow_via (proposal_id, via_id, flow_no) VALUES (?, ?, ?)";
+    private static final String CLEAR = "DELETE FROM electorate_flow WHERE proposal_id = ? LIMIT ?";
+    private static final String CLEAR_VIA =
+            "DELETE FROM electorate_flow_via WHERE proposal_id = ? LIMIT ?";
+    private static final String DELEGATED = "UPDATE box SET delegated = TRUE WHERE proposal_id = ?";
+
+    private FrozenFlowRows() {}
+
+    /** Inserts flows; the first one gets the number {@code first}. */
+    static void insert(Connection connection, UUID proposalId, int first, List<Flow> flows)
+            throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(INSERT);
+                PreparedStatement via = connection.prepareStatement(INSERT_VIA)) {
+            for (int i = 0; i < flows.size(); i++) {
+                Flow flow = flows.get(i);
+                Columns.set(insert, 1, proposalId);
+                insert.setInt(2, first + i);
+                Columns.set(insert, 3, flow.ownerId());
+                Columns.set(insert, 4, flow.targetId());
+                Columns.set(insert, 5, flow.amount());
+                insert.setString(6, CanonicalJson.text(flow.pathJson()));
+                insert.addBatch();
+                for (UUID member : flow.via()) {
+                    Columns.set(via, 1, proposalId);
+                    Columns.set(via, 2, member);
+                    via.setInt(3, first + i);
+                    via.addBatch();
+                }
+            }
+            insert.executeBatch();
+            via.executeBatch();
+        }
+    }
+
+    /** Deletes up to {@code limit} rows of each table; returns the larger number. */
+    static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
+        return Math.max(
+                clear(connection, CLEAR, proposalId, limit),
+                clear(connection, CLEAR_VIA, proposalId, limit));
+    }
+
+    private static int clear(Connection connection, String sql, UUID proposalId, int limit)
+            throws SQLException {
+        try (PreparedStatement clear = connection.prepareStatement(sql)) {
+            Columns.set(clear, 1, proposalId);
+            clear.setInt(2, limit);
+            return clear.executeUpdate();
+        }
+    }
+
+    /** Marks the box as one with delegated weight. */
+    static void markDelegated(Connection connection, UUID proposalId) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement(DELEGATED)) {
+            Columns.set(update, 1, proposalId);
+            update.executeUpdate();
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package com.rechain.dao.voting.box.electorate.freeze;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/** The SQL that takes, renews and gives back the lease of an electorate. */
+final class LeaseRows {
+    private static final String FREE =
+            "state = 'WAITING' AND next_attempt_at < ? AND (lease_until IS NULL OR lease_until < ?)";
+    // Several, because other instances may take the first ones.
+    static final int AT_ONCE = 8;
+
+    private static final String DUE =
+            "SELECT proposal_id, space_id, taken_at, attempts, weight_decimals FROM electorate WHERE %s ORDER BY next_attempt_at LIMIT ?"
+                    .formatted(FREE);
+    private static final String ANY_DUE = "SELECT 1 FROM electorate WHERE %s".formatted(FREE);
+    private static final String TAKE =
+            "UPDATE electorate SET lease_owner = ?, lease_until = ?, attempts = attempts + 1 WHERE proposal_id = ? AND attempts = ? AND %s"
+                    .formatted(FREE);
+    private static final String KEEP =
+            """
+            UPDATE electorate SET lease_until = ?
+            WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
+            """;
+    private static final String GIVE_BACK =
+            """
+            UPDATE electorate SET lease_owner = NULL, lease_until = NULL, next_attempt_at = ?
+            WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
+            """;
+
+    private LeaseRows() {}
+
+    /**
+     * The leases that could be taken of some electorates that are due, longest due first. Their
+     * instant is strictly past. Takes no locks, because they may be in several shards.
+     */
+    static List<Lease> due(Connection connection, Instant now) throws SQLException {
+        return Sql.of(DUE)
+                .with(now, now, AT_ONCE)
+                .list(
+                        connection,
+                        row ->
+                                new Lease(
+                                        Columns.id(row, 1),
+                                        Columns.id(row, 2),
+                                        Ids.next(),
+                                        Columns.instant(row, 3),
+                                        row.getInt(4) + 1,
+                                        Columns.integerOrNull(row, "weight_decimals")));
+    }
+
+    /** Finds a row if {@link #due} would. */
+    static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now, now));
+    }
+
+    /** Takes a lease; returns false if another instance was quicker. */
+    static boolean take(Connection connection, Lease lease, Instant now, Instant until)
+            throws SQLException {
+        return Sql.of(TAKE)
+                        .with(
+                                lease.owner(),
+                                until,
+                                lease.proposalId(),
+                                lease.attempts() - 1,
+                                now,
+                                now)
+                        .update(connection)
+                == 1;
+    }
+
+    /**
+     * Renews the lease until {@code until}, and locks its row until the transaction ends.
+     *
+     * @throws LeaseLostException if the lease is lost
+     */
+    static void keep(Connection connection, Lease lease, Instant until) throws SQLException {
+        try (PreparedStatement keep = connection.prepareStatement(KEEP)) {
+            Columns.set(keep, 1, until);
+            Columns.set(keep, 2, lease.proposalId());
+            Columns.set(keep, 3, lease.owner());
+            requireOne(keep.executeUpdate(), lease.proposalId());
+        }
+    }
+
+    static void giveBack(Connection connection, Lease lease, Instant nextAttempt)
+            throws SQLException {
+        try (PreparedStatement back = connection.prepareStatement(GIVE_BACK)) {
+            Columns.set(back, 1, nextAttempt);
+            Columns.set(back, 2, lease.proposalId());
+            Columns.set(back, 3, lease.owner());
+            back.executeUpdate();
+        }
+    }
+
+    private static void requireOne(int matched, UUID proposalId) {
+        if (matched != 1) {
+            throw new LeaseLostException(proposalId);
+        }
+    }
+}

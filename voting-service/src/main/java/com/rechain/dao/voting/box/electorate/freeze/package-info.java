@@ -1,0 +1,9 @@
+/**
+ * Freezes an electorate when its vote starts: reads members, weights and delegations from
+ * user-service, and stores them as entries and flows. A lease makes sure that only one instance
+ * writes.
+ */
+@NullMarked
+package com.rechain.dao.voting.box.electorate.freeze;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,116 @@
+package com.rechain.dao.voting.box.electorate.invitee;
+
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.Acceptance;
+import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeRows.Invitee;
+import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/**
+ * Admits people who have accepted an invitation to the open votes that count them. It asks
+ * user-service when the answer is needed, so a person can vote with the next request after
+ * accepting. All methods block, and can be repeated.
+ */
+@ApplicationScoped
+public class InviteeService {
+    private final UserServiceClient users;
+    private final ElectorateApi spaces;
+    private final Primary primary;
+    private final PrimaryFirstReads reads;
+    private final Clock clock;
+
+    InviteeService(
+            UserServiceClient users,
+            @RestClient ElectorateApi spaces,
+            Primary primary,
+            PrimaryFirstReads reads,
+            Clock clock) {
+        this.users = users;
+        this.spaces = spaces;
+        this.primary = primary;
+        this.reads = reads;
+        this.clock = clock;
+    }
+
+    /** Admits a person who was not found in the electorate of {@code box} to all votes. */
+    public InviteeOutcome admit(UUID userId, Box box) {
+        return box.rules().inviteesEligible() ? askAndAdmit(userId) : InviteeOutcome.NOT_INVITED;
+    }
+
+    /** The same for a person whose spaces are known. */
+    public InviteeOutcome admit(UUID userId, List<JoinedSpace> memberships) {
+        List<JoinedSpace> accepted =
+                memberships.stream().filter(space -> space.invitationId() != null).toList();
+        if (accepted.isEmpty()) {
+            return InviteeOutcome.NOT_INVITED;
+        }
+        List<Invitee> invitees =
+                reads.read(connection ->
+                        InviteeRows.byInvitations(connection, accepted, clock.instant()));
+        invitees.stream()
+                .filter(invitee -> !invitee.isClaimed())
+                .forEach(invitee -> claim(invitee, userId));
+        return invitees.isEmpty() ? InviteeOutcome.NOT_INVITED : InviteeOutcome.INVITED;
+    }
+
+    /**
+     * Admits all who have accepted to one vote, so that a list of its voters is complete.
+     *
+     * @throws RuntimeException if user-service does not answer
+     */
+    public void admitAll(Box box) {
+        if (!box.rules().inviteesEligible()) {
+            return;
+        }
+        Map<UUID, UUID> unclaimed =
+                reads.read(connection ->
+                        InviteeRows.unclaimed(connection, box.proposalId(), clock.instant()));
+        if (unclaimed.isEmpty()) {
+            return;
+        }
+        for (Acceptance accepted : spaces.acceptances(box.spaceId(), box.startsAt().toString())) {
+            UUID inviteeId = unclaimed.get(accepted.invitationId());
+            if (inviteeId != null) {
+                claim(
+                        new Invitee(
+                                box.proposalId(),
+                                box.spaceId(),
+                                inviteeId,
+                                false,
+                                Boolean.TRUE.equals(accepted.readdressed())),
+                        accepted.userId());
+            }
+        }
+    }
+
+    /** The invitees without an account, sorted by id. Reads nothing unless the rules count them. */
+    public List<UnclaimedInvitee> unclaimed(Box box, UUID after, int limit) {
+        return box.rules().inviteesEligible()
+                ? reads.read(connection ->
+                        InviteeRows.unclaimedAfter(connection, box.proposalId(), after, limit))
+                : List.of();
+    }
+
+    private InviteeOutcome askAndAdmit(UUID userId) {
+        return users.spacesOf(userId)
+                .map(memberships -> admit(userId, memberships))
+                .orElse(InviteeOutcome.UNKNOWN);
+    }
+
+    private void claim(Invitee invitee, UUID userId) {
+        // First and by itself: the row is in another shard, and does no harm without an entry.
+        primary.call(
+                connection -> VoterSpaceRows.add(connection, invitee.spaceId(), List.of(userId)));
+        primary.transact(connection -> InviteeRows.claim(connection, invitee, userId));
+    }
+}

@@ -1,0 +1,115 @@
+package com.rechain.dao.voting.box.electorate.store;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The SQL that reads electorates and their entries. */
+public final class ElectorateRows {
+    private static final String FIND =
+            """
+            SELECT proposal_id, taken_at, state, voters, total_weight, merkle_root, ready_at, proxies
+            FROM electorate WHERE proposal_id = ?\
+            """;
+    private static final String VOTER =
+            """
+            SELECT entry.voter_id, entry.own_weight, entry.received_weight, entry.sources_root, entry.overridden_weight,
+                box.delegated, ballot.revision
+            FROM electorate JOIN electorate_entry entry ON entry.proposal_id = electorate.proposal_id
+            JOIN box ON box.proposal_id = electorate.proposal_id
+            LEFT JOIN ballot ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
+            WHERE electorate.proposal_id = ? AND electorate.state = 'READY' AND entry.voter_id = ?\
+            """;
+
+    private static final String VOTERS =
+            """
+            SELECT voter_id, own_weight, received_weight FROM electorate_entry
+            WHERE proposal_id = ? AND voter_id > ? ORDER BY voter_id LIMIT ?\
+            """;
+
+    private static final String SCALE =
+            "SELECT weight_decimals, weight_unit FROM electorate WHERE proposal_id = ?";
+
+    private ElectorateRows() {}
+
+    /**
+     * @param delegated whether anybody in the electorate has delegated weight
+     */
+    public record Entry(Voter voter, boolean delegated, boolean hasBallot) {}
+
+    /** How the weights of a vote are read. It is final once the electorate is READY. */
+    public static WeightScale scale(Connection connection, UUID proposalId) throws SQLException {
+        return Sql.of(SCALE)
+                .with(proposalId)
+                .first(connection, WeightScale::read)
+                .orElse(WeightScale.PLAIN);
+    }
+
+    public static Optional<Electorate> find(Connection connection, UUID proposalId)
+            throws SQLException {
+        try (PreparedStatement select = connection.prepareStatement(FIND)) {
+            Columns.set(select, 1, proposalId);
+            try (ResultSet row = select.executeQuery()) {
+                return row.next() ? Optional.of(electorate(row)) : Optional.empty();
+            }
+        }
+    }
+
+    /**
+     * The entry of a voter; empty until the electorate is READY, because its entries may be
+     * incomplete.
+     */
+    public static Optional<Entry> entry(Connection connection, UUID proposalId, UUID voterId)
+            throws SQLException {
+        return Sql.of(VOTER)
+                .with(proposalId, voterId)
+                .first(
+                        connection,
+                        row -> new Entry(voter(row), row.getBoolean(6), row.getInt(7) > 0));
+    }
+
+    public static List<ListedVoter> voters(Connection connection, UUID proposalId, UUID after, int limit)
+            throws SQLException {
+        return Sql.of(VOTERS)
+                .with(proposalId, after, limit)
+                .list(
+                        connection,
+                        row ->
+                                new ListedVoter(
+                                        Columns.id(row, 1), row.getString(2), row.getString(3)));
+    }
+
+    private static Voter voter(ResultSet row) throws SQLException {
+        return new Voter(
+                Columns.id(row, 1),
+                Columns.number(row, 2),
+                Columns.number(row, 3),
+                hex(row.getBytes(4)),
+                Columns.number(row, 5));
+    }
+
+    private static Electorate electorate(ResultSet row) throws SQLException {
+        return new Electorate(
+                Columns.id(row, 1),
+                Columns.instant(row, 2),
+                row.getString(3),
+                row.getObject(4, Long.class),
+                row.getLong(8) == 0 ? null : row.getLong(8),
+                row.getString(5),
+                hex(row.getBytes(6)),
+                Columns.instantOrNull(row, 7));
+    }
+
+    private static @Nullable String hex(byte @Nullable [] bytes) {
+        return bytes == null ? null : HexFormat.of().formatHex(bytes);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package com.rechain.dao.voting.box.electorate.store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,25 @@
+package com.rechain.dao.voting.box.proposal;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The part of proposal.published.v1 that a box needs. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record ProposalPublished(
+        UUID proposalId,
+        UUID spaceId,
+        List<String> choices,
+        JsonNode rules,
+        String rulesHash,
+        Instant startsAt,
+        Instant endsAt,
+        Instant publishedAt,
+        @Nullable List<String> labels,
+        @Nullable String title,
+        @Nullable Integer weightDecimals,
+        @Nullable String bodyHash,
+        @Nullable String actionsHash) {}

@@ -1,0 +1,46 @@
+package com.rechain.dao.voting.box.space;
+
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Refuses callers without a role in a space. user-service is asked each time. */
+@ApplicationScoped
+public class SpaceRoles {
+    private final UserServiceClient users;
+
+    SpaceRoles(UserServiceClient users) {
+        this.users = users;
+    }
+
+    /**
+     * Empty if the user has the role, or a higher one.
+     *
+     * @param forbidden the detail for a member with a lower role
+     */
+    public Optional<Problem> refuses(UUID spaceId, UUID userId, SpaceRole least, String forbidden) {
+        return switch (users.membership(spaceId, userId)) {
+            case Membership.Member(SpaceRole role) ->
+                    role.isAtLeast(least)
+                            ? Optional.empty()
+                            : Optional.of(PlatformProblem.FORBIDDEN.with(forbidden));
+            case Membership.NotMember _ ->
+                    Optional.of(
+                            PlatformProblem.NOT_FOUND.with(
+                                    "There is no such space, or you are no member of it."));
+            case Membership.Unknown _ -> Optional.of(unknown());
+        };
+    }
+
+    public static Problem unknown() {
+        return PlatformProblem.UNAVAILABLE
+                .with("Memberships cannot be checked at the moment. Try again.")
+                .retryAfter(Duration.ofSeconds(1));
+    }
+}

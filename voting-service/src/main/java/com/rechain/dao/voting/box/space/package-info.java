@@ -1,0 +1,8 @@
+/**
+ * What voting needs to know about spaces and their members, from the events and the internal API of
+ * user-service.
+ */
+@NullMarked
+package com.rechain.dao.voting.box.space;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Candidates who withdraw from an election after it was published. */
-@NullMarked
-package com.rechain.dao.voting.candidate;
-
-import org.jspecify.annotations.NullMarked;

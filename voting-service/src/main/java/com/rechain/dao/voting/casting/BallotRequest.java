@@ -1,0 +1,146 @@
+package com.rechain.dao.voting.casting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.text.TextRule;
+import com.rechain.dao.platform.text.WrittenText;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.rules.Rules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ballot that a voter sends. It is parsed by hand, because this runs for every ballot and the
+ * form of {@code choice} depends on the voting system.
+ *
+ * @param choice its form depends on the voting system; for basic and single choice it is the number
+ *     of an option, from 1
+ * @param reason at most 5,000 characters; public with the ballot
+ * @param encrypted in place of both, for a secret vote
+ */
+public record BallotRequest(
+        @Schema(ref = "Choice", description = "Required, unless the vote is secret")
+                JsonNode choice,
+        @Schema(
+                        nullable = true,
+                        maxLength = 5000,
+                        description = "Why; public with the ballot",
+                        examples = "The benches are needed first.")
+                @Nullable String reason,
+        @Schema(
+                        description =
+                                "Only for a secret vote, in place of choice and reason: the encrypted ballot, as docs/formats/secret-ballots.md describes it")
+                @Nullable String encrypted) {
+
+    private static final Set<String> FIELDS = Set.of("choice", "reason", "encrypted");
+    private static final TextRule REASON = TextRule.lines(0, 5_000);
+    private static final String NOT_WELL_FORMED = "The ballot does not have the expected form.";
+
+    /**
+     * @throws ProblemException {@code malformed-request} if the body is not valid JSON of this form
+     */
+    static BallotRequest read(byte[] body) {
+        return switch (StrictJson.parse(body)) {
+            case Parsed.Accepted<JsonNode>(JsonNode json) -> read(json);
+            case Parsed.Refused<JsonNode>(List<Fault> faults) ->
+                    throw malformed(
+                            faults.getFirst().message(),
+                            faults.stream()
+                                    .map(fault ->
+                                            new FieldError("body", fault.rule(), fault.message()))
+                                    .toList());
+        };
+    }
+
+    private static BallotRequest read(JsonNode json) {
+        if (!json.isObject()) {
+            throw malformed(
+                    NOT_WELL_FORMED,
+                    List.of(new FieldError("body", "object", "The body must be a JSON object.")));
+        }
+        List<FieldError> errors = new ArrayList<>();
+        json.fieldNames()
+                .forEachRemaining(name -> {
+                    if (!FIELDS.contains(name)) {
+                        errors.add(
+                                new FieldError(
+                                        name,
+                                        "known-field",
+                                        "There is no such field. Send only choice and reason, or encrypted."));
+                    }
+                });
+        if (json.has("encrypted") && !json.path("encrypted").isTextual()) {
+            errors.add(
+                    new FieldError(
+                            "encrypted",
+                            "string",
+                            "Send the encrypted ballot as one string, so that its bytes stay as they are."));
+        }
+        if (!json.has("choice") && !json.has("encrypted")) {
+            errors.add(new FieldError("choice", "required", "Send a choice."));
+        }
+        String reason = reason(json.path("reason"), errors);
+        if (!errors.isEmpty()) {
+            throw malformed(NOT_WELL_FORMED, errors);
+        }
+        return new BallotRequest(json.path("choice"), reason, json.path("encrypted").textValue());
+    }
+
+    /** What is wrong if this is not the kind of ballot that a vote takes. */
+    Optional<Fault> unfitFor(Rules rules) {
+        if (!rules.isSecret()) {
+            return encrypted == null
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Fault(
+                                    "encrypted",
+                                    "open-vote",
+                                    "This vote is not secret. Send a choice."));
+        }
+        if (encrypted == null || !choice.isMissingNode()) {
+            return Optional.of(
+                    new Fault(
+                            "choice",
+                            "secret-vote",
+                            "This vote is secret. Send only an encrypted ballot; ./dao secret vote makes one."));
+        }
+        return reason == null
+                ? Optional.empty()
+                : Optional.of(
+                        new Fault(
+                                "reason",
+                                "secret-vote",
+                                "A secret ballot has no reason, because that would tell the choice."));
+    }
+
+    private static @Nullable String reason(JsonNode reason, List<FieldError> errors) {
+        if (reason.isMissingNode() || reason.isNull()) {
+            return null;
+        }
+        if (!reason.isTextual()) {
+            errors.add(new FieldError("reason", "string", "The reason must be text."));
+            return null;
+        }
+        String text = WrittenText.clean(reason.textValue());
+        REASON.check("reason", text).map(BallotRequest::named).ifPresent(errors::add);
+        return text;
+    }
+
+    /** The API has its own names for the rules of a reason. */
+    private static FieldError named(FieldError flaw) {
+        String rule = flaw.rule().equals("length") ? "max-length" : "unicode";
+        return new FieldError(flaw.field(), rule, flaw.message());
+    }
+
+    private static ProblemException malformed(String detail, List<FieldError> errors) {
+        return new ProblemException(PlatformProblem.MALFORMED_REQUEST.with(detail).because(errors));
+    }
+}

@@ -1,0 +1,225 @@
+package com.rechain.dao.voting.casting;
+
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.http.CurrentTrace;
+import com.rechain.dao.platform.request.TraceContext;
+import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
+import com.rechain.dao.platform.storage.replica.freshness.OwnWrites;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.ballot.BallotCheck;
+import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.box.ballot.CastOutcome;
+import com.rechain.dao.voting.box.ballot.CastOutcome.Accepted;
+import com.rechain.dao.voting.box.ballot.CastOutcome.Replaced;
+import com.rechain.dao.voting.box.ballot.CastResponse;
+import com.rechain.dao.voting.box.ballot.CurrentBallot;
+import com.rechain.dao.voting.box.ballot.KeyedRequest;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.box.electorate.ElectorateReads;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeOutcome;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
+import com.rechain.dao.voting.box.electorate.store.Voter;
+import com.rechain.dao.voting.casting.SubmitOutcome.Decided;
+import com.rechain.dao.voting.casting.SubmitOutcome.Invalid;
+import com.rechain.dao.voting.casting.stored.BallotReads;
+import com.rechain.dao.voting.casting.stored.MyBallot;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision;
+import com.rechain.dao.voting.casting.writer.decision.BallotRules;
+import com.rechain.dao.voting.counting.tally.TallyAnnouncer;
+import com.rechain.dao.voting.secret.ballot.CheckOutcome;
+import com.rechain.dao.voting.secret.ballot.SecretBallotCheck;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Casts ballots: first checks them by the frozen rules, then passes them to the writer. */
+@ApplicationScoped
+public class BallotService {
+    private static final String OPERATION = "PUT ballot";
+
+    private final InviteeBallotWriter writer;
+    private final SecretBallotCheck secrets;
+    private final TallyAnnouncer announcer;
+    private final VoteChanges changes;
+    private final BallotReads ballots;
+    private final ElectorateReads electorate;
+    private final InviteeService invitees;
+    private final Primary primary;
+    private final Clock clock;
+    private final OwnWrites writes;
+    private final Outbox outbox;
+
+    BallotService(
+            InviteeBallotWriter writer,
+            SecretBallotCheck secrets,
+            TallyAnnouncer announcer,
+            VoteChanges changes,
+            BallotReads ballots,
+            ElectorateReads electorate,
+            InviteeService invitees,
+            Primary primary,
+            Clock clock,
+            OwnWrites writes,
+            Outbox outbox) {
+        this.outbox = outbox;
+        this.writes = writes;
+        this.writer = writer;
+        this.secrets = secrets;
+        this.announcer = announcer;
+        this.changes = changes;
+        this.ballots = ballots;
+        this.electorate = electorate;
+        this.invitees = invitees;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /**
+     * Casts a ballot. If the outcome has a receipt, the ballot is stored durably. Never blocks.
+     *
+     * @param key the request's idempotency key, if it has one
+     * @param byLink whether the caller has only the personal link of a mail
+     */
+    public CompletionStage<SubmitOutcome> submit(
+            Box box, UUID voterId, BallotRequest request, @Nullable String key, boolean byLink) {
+        Optional<Fault> unfit = request.unfitFor(box.rules());
+        if (unfit.isPresent()) {
+            return CompletableFuture.completedStage(new Invalid(unfit.get()));
+        }
+        String encrypted = request.encrypted();
+        if (encrypted != null) {
+            KeyedRequest keyed =
+                    keyed(box, voterId, EncryptedChoice.of(encrypted).canonical(), null, key);
+            SubmittedBallot cast =
+                    SubmittedBallot.secret(
+                            box, voterId, encrypted, clock.instant(), keyed, traceparent());
+            return submitSecret(byLink ? cast.withLink() : cast, encrypted);
+        }
+        return switch (box.check(request.choice())) {
+            case BallotCheck.Invalid(Fault broken) ->
+                    CompletableFuture.completedStage(new Invalid(broken));
+            case BallotCheck.Valid(Choice choice) -> {
+                SubmittedBallot cast = cast(box, voterId, choice, request.reason(), key);
+                yield write(byLink ? cast.withLink() : cast);
+            }
+        };
+    }
+
+    private CompletionStage<SubmitOutcome> submitSecret(SubmittedBallot cast, String text) {
+        return secrets.check(cast, text)
+                .thenCompose(outcome ->
+                        switch (outcome) {
+                            case CheckOutcome.Valid _ -> write(cast);
+                            case CheckOutcome.Invalid(Fault broken) ->
+                                    CompletableFuture.completedStage(new Invalid(broken));
+                            case CheckOutcome.Busy _ ->
+                                    CompletableFuture.completedStage(new SubmitOutcome.Busy());
+                            case CheckOutcome.Refused(CastOutcome why) ->
+                                    CompletableFuture.completedStage(
+                                            new Decided(CastResponse.of(why)));
+                        });
+    }
+
+    private CompletionStage<SubmitOutcome> write(SubmittedBallot cast) {
+        return writer.cast(cast)
+                .thenCompose(response -> {
+                    SubmitOutcome outcome = decided(cast.box(), response);
+                    return response.freshness() == 0
+                            ? CompletableFuture.completedStage(outcome)
+                            : writes.note(cast.voterId(), response.freshness())
+                                    .thenApply(_ -> outcome);
+                });
+    }
+
+    private SubmitOutcome decided(Box box, CastResponse response) {
+        if (response.outcome() instanceof Accepted || response.outcome() instanceof Replaced) {
+            if (!box.rules().isSecret()) {
+                secrets.noteOpenBallot();
+            }
+            outbox.inserted();
+            announcer.tallyChanged(box.proposalId());
+            changes.ballotsCommitted(box.proposalId(), response.freshness());
+        }
+        return new Decided(response);
+    }
+
+    /** What would happen if this ballot were cast now. Writes nothing; the result may change. */
+    public PreviewOutcome preview(Box box, UUID voterId, BallotRequest request) {
+        if (box.rules().isSecret()) {
+            return new PreviewOutcome.Invalid(
+                    new Fault(
+                            "choice",
+                            "secret-vote",
+                            "This vote is secret, so it has no preview. Never send its choice."));
+        }
+        return switch (box.check(request.choice())) {
+            case BallotCheck.Invalid(Fault broken) -> new PreviewOutcome.Invalid(broken);
+            case BallotCheck.Valid(Choice choice) -> {
+                SubmittedBallot cast = cast(box, voterId, choice, request.reason(), null);
+                yield new PreviewOutcome.Previewed(BallotPreview.of(choice, rule(cast)));
+            }
+        };
+    }
+
+    private BallotDecision rule(SubmittedBallot cast) {
+        BoxStatus row =
+                primary.call(connection ->
+                        BoxRows.status(connection, cast.box().proposalId()).orElseThrow());
+        CurrentBallot current =
+                ballots.mine(cast.box(), cast.voterId()).map(MyBallot::current).orElse(null);
+        return BallotRules.decide(
+                cast,
+                row,
+                voter(cast.box(), cast.voterId()).map(Voter::weight).orElse(null),
+                current);
+    }
+
+    private Optional<Voter> voter(Box box, UUID voterId) {
+        return electorate
+                .voter(box.proposalId(), voterId)
+                .or(() ->
+                        invitees.admit(voterId, box) == InviteeOutcome.INVITED
+                                ? electorate.voter(box.proposalId(), voterId)
+                                : Optional.empty());
+    }
+
+    private SubmittedBallot cast(
+            Box box, UUID voterId, Choice choice, @Nullable String reason, @Nullable String key) {
+        return new SubmittedBallot(
+                box,
+                voterId,
+                choice,
+                reason,
+                clock.instant(),
+                keyed(box, voterId, choice.canonical(), reason, key),
+                traceparent());
+    }
+
+    private static @Nullable String traceparent() {
+        return CurrentTrace.find().map(TraceContext::traceparent).orElse(null);
+    }
+
+    private static @Nullable KeyedRequest keyed(
+            Box box, UUID voterId, String choice, @Nullable String reason, @Nullable String key) {
+        if (key == null) {
+            return null;
+        }
+        IdempotentRequest request =
+                IdempotentRequest.of(
+                        box.proposalId(), voterId, key, OPERATION, Arrays.asList(choice, reason));
+        return new KeyedRequest(
+                box.proposalId(), voterId, key, HexFormat.of().formatHex(request.hash()));
+    }
+}

@@ -1,0 +1,158 @@
+package com.rechain.dao.voting.casting.export;
+
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.export.DownloadName;
+import com.rechain.dao.platform.http.export.TableContent;
+import com.rechain.dao.platform.http.export.TableDownloads;
+import com.rechain.dao.platform.http.export.TableFormat;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.HiddenTallyCheck;
+import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** The HTTP routes to all ballots of a vote as a file, and to the checksum of that file. */
+@Path("/api/v1/proposals/{id}/ballots/export")
+@Tag(name = "votes")
+@RunOnVirtualThread
+@APIResponse(responseCode = "400", description = "malformed-request: format")
+@APIResponse(
+        responseCode = "404",
+        description = "not-found: no such proposal, or you may not see it")
+@APIResponse(responseCode = "423", description = "result-sealed: hidden until voting closes")
+public class BallotExportResource {
+    private static final String NAMES =
+            "Whether the last column has the present names of the voters. By default true for XLSX and false for CSV.";
+
+    private final BoxAccess access;
+    private final TitleLookup titles;
+    private final HiddenTallyCheck sealCheck;
+    private final BallotTables ballots;
+    private final TableDownloads downloads;
+    private final CurrentCaller caller;
+
+    BallotExportResource(
+            BoxAccess access,
+            TitleLookup titles,
+            HiddenTallyCheck sealCheck,
+            BallotTables ballots,
+            TableDownloads downloads,
+            CurrentCaller caller) {
+        this.access = access;
+        this.titles = titles;
+        this.sealCheck = sealCheck;
+        this.ballots = ballots;
+        this.downloads = downloads;
+        this.caller = caller;
+    }
+
+    @GET
+    @Operation(
+            operationId = "exportBallots",
+            summary = "All ballots of a proposal as a table, for spreadsheets",
+            description =
+                    "One row for each voter, sorted by their ids. The SHA-256 of the file follows it in the trailer Repr-Digest. In CSV, an"
+                            + " apostrophe is put before text that a spreadsheet would calculate.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The file",
+            content = {
+                @Content(mediaType = "text/csv", schema = @Schema(type = SchemaType.STRING)),
+                @Content(
+                        mediaType =
+                                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+                        schema = @Schema(type = SchemaType.STRING, format = "binary"))
+            })
+    public Response export(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("format")
+                    @Parameter(
+                            schema =
+                                    @Schema(
+                                            type = SchemaType.STRING,
+                                            enumeration = {"csv", "xlsx"},
+                                            defaultValue = "csv"))
+                    @Nullable String format,
+            @QueryParam("names") @Parameter(description = NAMES) @Nullable Boolean names) {
+        TableFormat wanted = TableFormat.of(format);
+        return whenVisible(
+                proposalId,
+                withNames(names, wanted),
+                table ->
+                        downloads.file(
+                                new DownloadName(
+                                        "ballots", proposalId.toString(), titles.of(proposalId)),
+                                wanted,
+                                table));
+    }
+
+    @GET
+    @Path("/checksum")
+    @Operation(
+            operationId = "ballotsChecksum",
+            summary = "The SHA-256 of the exported ballots",
+            description =
+                    "A line for `sha256sum --check`. Without names it stays the same once voting has closed.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The checksum and the name of the file",
+            content =
+                    @Content(
+                            mediaType = MediaType.TEXT_PLAIN,
+                            schema = @Schema(type = SchemaType.STRING)))
+    public Response checksum(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("format")
+                    @Parameter(
+                            schema =
+                                    @Schema(
+                                            type = SchemaType.STRING,
+                                            enumeration = {"csv", "xlsx"},
+                                            defaultValue = "csv"))
+                    @Nullable String format,
+            @QueryParam("names") @Parameter(description = NAMES) @Nullable Boolean names) {
+        TableFormat wanted = TableFormat.of(format);
+        return whenVisible(
+                proposalId,
+                withNames(names, wanted),
+                table -> downloads.checksum("ballots-" + proposalId, wanted, table));
+    }
+
+    /**
+     * Names change, and auditors rely on the checksum of the CSV. So it has them only on request.
+     */
+    private static boolean withNames(@Nullable Boolean wanted, TableFormat format) {
+        return wanted == null ? format == TableFormat.XLSX : wanted;
+    }
+
+    private Response whenVisible(
+            UUID proposalId, boolean withNames, Function<TableContent, Response> answer) {
+        Optional<Box> box = access.find(proposalId, caller.userId());
+        if (box.isEmpty()) {
+            return CacheableResponses.noProposal();
+        }
+        return sealCheck
+                .refusalOfBallots(box.get())
+                .map(ProblemResponses::of)
+                .orElseGet(() -> answer.apply(ballots.of(box.get(), withNames)));
+    }
+}

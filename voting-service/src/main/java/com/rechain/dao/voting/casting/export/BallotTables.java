@@ -1,0 +1,189 @@
+package com.rechain.dao.voting.casting.export;
+
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
+import com.rechain.dao.platform.domain.userservice.IdsRequest;
+import com.rechain.dao.platform.domain.userservice.PeopleApi;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.http.export.TableContent;
+import com.rechain.dao.platform.http.export.TableWriter;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.ChoiceText;
+import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import com.rechain.dao.voting.box.electorate.store.RepresentedRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.ProcessingException;
+import jakarta.ws.rs.WebApplicationException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes all ballots of a vote as a table, sorted by the id of the voter. It reads them in pages
+ * with a query each, so that a slow client does not keep a connection to the database.
+ */
+@ApplicationScoped
+public class BallotTables {
+    private static final int PAGE = 2_000;
+    private static final List<String> COLUMNS =
+            List.of(
+                    "voterId",
+                    "choiceText",
+                    "choice",
+                    "weight",
+                    "castWeight",
+                    "reason",
+                    "castAt",
+                    "revision",
+                    "ballotHash");
+    private static final String READ =
+            """
+            SELECT ballot.voter_id, ballot.choice, ballot.weight, revision.weight, revision.reason, revision.cast_at,
+                ballot.revision, HEX(ballot.ballot_hash)
+            FROM ballot JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
+                AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
+            WHERE ballot.proposal_id = ? AND ballot.voter_id > ? ORDER BY ballot.voter_id LIMIT ?\
+            """;
+
+    private final ReplicaReads reads;
+    private final PeopleApi contacts;
+
+    BallotTables(ReplicaReads reads, @RestClient PeopleApi contacts) {
+        this.contacts = contacts;
+        this.reads = reads;
+    }
+
+    private record Ballot(
+            UUID voterId,
+            String choice,
+            BigInteger weight,
+            BigInteger castWeight,
+            @Nullable String reason,
+            Instant castAt,
+            int revision,
+            String hash) {}
+
+    /**
+     * The ballots of {@code box} as they stand when their page is read.
+     *
+     * @param withNames whether the last column has the present names of the voters
+     */
+    TableContent of(Box box, boolean withNames) {
+        return table -> write(box, withNames, table);
+    }
+
+    private void write(Box box, boolean withNames, TableWriter table) throws IOException {
+        // Only such votes have the column, so that the checksums of all others stay.
+        Map<UUID, Long> represented =
+                box.rules().countsRepresented()
+                        ? reads.read(connection ->
+                                RepresentedRows.byDelegate(connection, box.proposalId()))
+                        : null;
+        WeightScale scale =
+                reads.read(connection -> ElectorateRows.scale(connection, box.proposalId()));
+        boolean withScale = !scale.equals(WeightScale.PLAIN);
+        table.row(columns(represented != null, withScale, withNames).toArray());
+        UUID last = Ids.BEFORE_ALL;
+        List<Ballot> page;
+        do {
+            page = page(box.proposalId(), last);
+            Map<UUID, String> names = withNames ? names(page) : Map.of();
+            Map<String, String> words = new HashMap<>();
+            for (Ballot ballot : page) {
+                List<@Nullable Object> cells =
+                        cells(
+                                ballot,
+                                words.computeIfAbsent(
+                                        ballot.choice(), choice -> ChoiceText.of(box, choice)),
+                                scale);
+                if (represented != null) {
+                    cells.add(represented.getOrDefault(ballot.voterId(), 0L));
+                }
+                if (withScale) {
+                    Collections.addAll(cells, scale.unit(), scale.decimals());
+                }
+                if (withNames) {
+                    cells.add(names.get(ballot.voterId()));
+                }
+                table.row(cells.toArray());
+                last = ballot.voterId();
+            }
+        } while (page.size() == PAGE);
+    }
+
+    private static List<String> columns(
+            boolean withRepresented, boolean withScale, boolean withNames) {
+        List<String> columns = new ArrayList<>(COLUMNS);
+        if (withRepresented) {
+            columns.add("represented");
+        }
+        if (withScale) {
+            Collections.addAll(columns, "unit", "decimals");
+        }
+        if (withNames) {
+            columns.add("voterName");
+        }
+        return columns;
+    }
+
+    private Map<UUID, String> names(List<Ballot> page) {
+        List<UUID> voters = page.stream().map(Ballot::voterId).toList();
+        Map<UUID, String> names = new HashMap<>();
+        try {
+            BulkCalls.of(voters, some -> contacts.contacts(new IdsRequest(some)).contacts())
+                    .forEach(contact -> names.put(contact.id(), contact.displayName()));
+        } catch (WebApplicationException e) {
+            // The status of user-service must not become that of the export.
+            throw new ProcessingException(e);
+        }
+        return names;
+    }
+
+    private static List<@Nullable Object> cells(
+            Ballot ballot, String choiceText, WeightScale scale) {
+        List<@Nullable Object> cells = new ArrayList<>();
+        Collections.addAll(
+                cells,
+                ballot.voterId(),
+                choiceText,
+                ballot.choice(),
+                scale.amount(ballot.weight()),
+                scale.amount(ballot.castWeight()),
+                ballot.reason(),
+                ballot.castAt(),
+                ballot.revision(),
+                ballot.hash());
+        return cells;
+    }
+
+    private List<Ballot> page(UUID proposalId, UUID after) {
+        return reads.read(connection ->
+                Sql.of(READ).with(proposalId, after, PAGE).list(connection, BallotTables::ballot));
+    }
+
+    private static Ballot ballot(ResultSet row) throws SQLException {
+        return new Ballot(
+                Columns.id(row, 1),
+                row.getString(2),
+                Columns.number(row, 3),
+                Columns.number(row, 4),
+                row.getString(5),
+                Columns.instant(row, 6),
+                row.getInt(7),
+                row.getString(8).toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,109 @@
+package com.rechain.dao.voting.casting.stored;
+
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.http.paging.PageLimit;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.HiddenTallyCheck;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the ballots of a proposal, and the ballots of the caller. */
+@Path("/api/v1")
+@Tag(name = "votes")
+@RunOnVirtualThread
+@Produces(MediaType.APPLICATION_JSON)
+@APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
+public class BallotListResource {
+    private final BoxAccess access;
+    private final HiddenTallyCheck sealCheck;
+    private final BallotReads ballots;
+    private final CurrentCaller caller;
+
+    BallotListResource(
+            BoxAccess access,
+            HiddenTallyCheck sealCheck,
+            BallotReads ballots,
+            CurrentCaller caller) {
+        this.access = access;
+        this.sealCheck = sealCheck;
+        this.ballots = ballots;
+        this.caller = caller;
+    }
+
+    /** A page of public ballots, for the API's description. */
+    @Schema(name = "PagePublicBallot")
+    record BallotPage(List<PublicBallot> items, @Nullable String nextCursor) {}
+
+    @GET
+    @Path("/proposals/{id}/ballots")
+    @Operation(
+            operationId = "ballots",
+            summary = "The ballots of a proposal as they stand, newest first",
+            description =
+                    "The current ballot of each voter, with its reason and weight, sorted by each voter's first ballot: a replaced ballot"
+                            + " keeps its place. If the rules hide the tally, ballots are hidden too, until the vote is closed or"
+                            + " canceled. Those of a secret vote are listed at all times, without their choices.")
+    @APIResponse(
+            responseCode = "200",
+            description = "A page of ballots",
+            content = @Content(schema = @Schema(implementation = BallotPage.class)))
+    @APIResponse(
+            responseCode = "404",
+            description = "not-found: no such proposal, or you may not see it")
+    @APIResponse(responseCode = "423", description = "result-sealed: hidden until voting closes")
+    public Response ofProposal(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("limit") @Nullable Integer limit,
+            @QueryParam("cursor") @Nullable String cursor) {
+        int size = PageLimit.of(limit);
+        Optional<Box> box = access.find(proposalId, caller.userId());
+        if (box.isEmpty()) {
+            return CacheableResponses.noProposal();
+        }
+        return sealCheck
+                .refusalOfBallots(box.get())
+                .map(ProblemResponses::of)
+                .orElseGet(() -> page(box.get(), size, cursor));
+    }
+
+    private Response page(Box box, int size, @Nullable String cursor) {
+        return Response.ok(ballots.ofProposal(box, size, cursor))
+                .header(HttpHeaders.CACHE_CONTROL, access.cacheControl(box))
+                .build();
+    }
+
+    @GET
+    @Path("/users/me/ballots")
+    @Authenticated
+    @Operation(
+            operationId = "myBallots",
+            summary =
+                    "My ballots on all proposals as they stand, newest first, with their receipts")
+    @APIResponse(responseCode = "200", description = "A page of ballots")
+    public Page<MyBallot> mine(
+            @QueryParam("limit") @Nullable Integer limit,
+            @QueryParam("cursor") @Nullable String cursor) {
+        return ballots.ofVoter(caller.require().userId(), PageLimit.of(limit), cursor);
+    }
+}

@@ -1,0 +1,165 @@
+package com.rechain.dao.voting.casting.stored;
+
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.log.LogReads;
+import com.rechain.dao.voting.log.LogSigner;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads ballots: lists from the replica, as fresh as the caller needs, and a voter's own ballot
+ * from the primary.
+ */
+@ApplicationScoped
+public class BallotReads {
+    private static final String COLUMNS =
+            """
+            SELECT ballot.proposal_id, ballot.voter_id, ballot.revision, ballot.choice, ballot.weight,
+                HEX(ballot.ballot_hash), revision.cast_at, revision.reason, revision.receipt, revision.weight,
+                ballot.cast_at
+            FROM ballot JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
+                AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
+            """;
+    private static final String MINE =
+            COLUMNS + "WHERE ballot.proposal_id = ? AND ballot.voter_id = ?";
+    // Ballots are sorted by the time of their voter's first ballot, so that a replaced ballot does
+    // not move while clients read page after page. The first condition gives the optimisers a range
+    // of the index, the second the exact place within one instant.
+    private static final String OF_PROPOSAL =
+            COLUMNS
+                    + """
+                    WHERE ballot.proposal_id = ? AND ballot.cast_at <= ?
+                        AND (ballot.cast_at < ? OR ballot.voter_id < ?)
+                    ORDER BY ballot.cast_at DESC, ballot.voter_id DESC LIMIT ?\
+                    """;
+    private static final String OF_VOTER =
+            COLUMNS
+                    + """
+                    WHERE ballot.voter_id = ? AND ballot.cast_at <= ?
+                        AND (ballot.cast_at < ? OR ballot.proposal_id < ?)
+                    ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?\
+                    """;
+    private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
+
+    private final PrimaryFirstReads reads;
+    private final ReplicaReads replica;
+    private final LogSigner signer;
+
+    private final LogReads log;
+
+    BallotReads(PrimaryFirstReads reads, ReplicaReads replica, LogSigner signer, LogReads log) {
+        this.log = log;
+        this.signer = signer;
+        this.reads = reads;
+        this.replica = replica;
+    }
+
+    public Optional<MyBallot> mine(Box box, UUID voterId) {
+        return reads.read(
+                        connection -> {
+                            try (PreparedStatement select = connection.prepareStatement(MINE)) {
+                                Columns.set(select, 1, box.proposalId());
+                                Columns.set(select, 2, voterId);
+                                return rows(select).stream().findFirst();
+                            }
+                        })
+                .map(this::withReceipt);
+    }
+
+    /** Current ballots of a proposal, sorted by each voter's first ballot, newest first. */
+    public Page<PublicBallot> ofProposal(Box box, int limit, @Nullable String cursor) {
+        List<Listed> rows = page(OF_PROPOSAL, box.proposalId(), limit, cursor);
+        return Page.of(rows, limit, last -> Cursor.encode(last.place(), last.ballot().voterId()))
+                .map(Listed::ballot);
+    }
+
+    /** Current ballots of a voter, sorted by the first ballot on each proposal, newest first. */
+    public Page<MyBallot> ofVoter(UUID voterId, int limit, @Nullable String cursor) {
+        List<Listed> rows = page(OF_VOTER, voterId, limit, cursor);
+        return Page.of(rows, limit, last -> Cursor.encode(last.place(), last.proposalId()))
+                .map(this::withReceipt);
+    }
+
+    /** A ballot and the instant by which it is sorted. */
+    record Listed(UUID proposalId, PublicBallot ballot, String receipt, Instant place) {}
+
+    private List<Listed> page(String sql, UUID of, int limit, @Nullable String cursor) {
+        Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
+        Instant castAt = after == null ? END_OF_TIME : after.instant(0);
+        UUID id = after == null ? Ids.AFTER_ALL : after.uuid(1);
+        return replica.read(connection -> page(connection, sql, of, castAt, id, limit + 1));
+    }
+
+    private static List<Listed> page(
+            Connection connection, String sql, UUID of, Instant castAt, UUID id, int limit)
+            throws SQLException {
+        try (PreparedStatement select = connection.prepareStatement(sql)) {
+            Columns.set(select, 1, of);
+            Columns.set(select, 2, castAt);
+            Columns.set(select, 3, castAt);
+            Columns.set(select, 4, id);
+            select.setInt(5, limit);
+            return rows(select);
+        }
+    }
+
+    private static List<Listed> rows(PreparedStatement select) throws SQLException {
+        List<Listed> ballots = new ArrayList<>();
+        try (ResultSet row = select.executeQuery()) {
+            while (row.next()) {
+                ballots.add(listed(row));
+            }
+        }
+        return ballots;
+    }
+
+    static Listed listed(ResultSet row) throws SQLException {
+        return new Listed(
+                Columns.id(row, 1), ballot(row), row.getString(9), Columns.instant(row, 11));
+    }
+
+    private static PublicBallot ballot(ResultSet row) throws SQLException {
+        return new PublicBallot(
+                Columns.id(row, 2),
+                row.getInt(3),
+                row.getString(4),
+                row.getString(8),
+                row.getString(5),
+                row.getString(10),
+                row.getString(6).toLowerCase(Locale.ROOT),
+                Columns.instant(row, 7));
+    }
+
+    MyBallot withReceipt(Listed row) {
+        PublicBallot ballot = row.ballot();
+        return new MyBallot(
+                row.proposalId(),
+                ballot.voterId(),
+                ballot.revision(),
+                ballot.choice(),
+                ballot.reason(),
+                ballot.weight(),
+                ballot.castWeight(),
+                ballot.ballotHash(),
+                ballot.castAt(),
+                row.receipt(),
+                signer.signReceipt(row.receipt()),
+                log.existedAt(ballot.castAt()) ? signer.fingerprint() : null);
+    }
+}

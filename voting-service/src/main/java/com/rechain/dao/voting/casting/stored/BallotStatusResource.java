@@ -1,0 +1,70 @@
+package com.rechain.dao.voting.casting.stored;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.electorate.VoterView;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Tells over HTTP whether the caller can vote on a proposal, and has voted. */
+@Path("/api/v1/proposals/{id}/ballot/status")
+@Tag(name = "votes")
+@Authenticated
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class BallotStatusResource {
+    private final BoxAccess boxes;
+    private final CurrentCaller caller;
+    private final BallotStatusReads statuses;
+
+    BallotStatusResource(BoxAccess boxes, CurrentCaller caller, BallotStatusReads statuses) {
+        this.statuses = statuses;
+        this.boxes = boxes;
+        this.caller = caller;
+    }
+
+    /** The caller's weight and ballot. */
+    @JsonInclude(JsonInclude.Include.ALWAYS)
+    public record BallotStatus(
+            @Schema(description = "Null if I am not in the electorate") @Nullable VoterView voter,
+            @Schema(description = "Null if I have not voted") @Nullable MyBallot ballot) {}
+
+    @GET
+    @Operation(
+            operationId = "ballotStatus",
+            summary = "My weight on a proposal and my ballot, as far as I have them")
+    @APIResponse(
+            responseCode = "200",
+            description = "The status",
+            content = @Content(schema = @Schema(implementation = BallotStatus.class)))
+    @APIResponse(
+            responseCode = "404",
+            description = "not-found: no such proposal, or you may not see it")
+    public Response status(@PathParam("id") UUID proposalId) {
+        UUID voterId = caller.require().userId();
+        return boxes.find(proposalId, Optional.of(voterId))
+                .map(box ->
+                        Response.ok(statuses.find(box, voterId))
+                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                                .build())
+                .orElseGet(CacheableResponses::noProposal);
+    }
+}

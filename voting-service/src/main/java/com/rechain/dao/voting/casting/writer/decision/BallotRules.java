@@ -1,0 +1,58 @@
+package com.rechain.dao.voting.casting.writer.decision;
+
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Phase;
+import com.rechain.dao.voting.box.ballot.CurrentBallot;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision.AlreadyVoted;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision.First;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision.NoWeightLeft;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision.NotEligible;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision.NotOpen;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision.Repeat;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision.Replace;
+import java.math.BigInteger;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what happens to a ballot. A pure function. */
+public final class BallotRules {
+    private BallotRules() {}
+
+    /**
+     * @param weight the weight of the voter's electorate entry now, null if there is no entry
+     * @param current the voter's current ballot, null if there is none
+     */
+    public static BallotDecision decide(
+            SubmittedBallot cast,
+            BoxStatus box,
+            @Nullable BigInteger weight,
+            @Nullable CurrentBallot current) {
+        if (box.phaseAt(cast.receivedAt()) != Phase.ACTIVE) {
+            return new NotOpen(box.nameAt(cast.receivedAt()), box.startsAt(), box.endsAt());
+        }
+        if (weight == null) {
+            return new NotEligible();
+        }
+        if (current == null) {
+            return weight.signum() == 0 ? new NoWeightLeft() : new First(weight);
+        }
+        if (current.says(cast)) {
+            return new Repeat(current);
+        }
+        return switch (cast.box().rules().changeOfVote()) {
+            case NONE -> new AlreadyVoted(current.revision(), current.castAt());
+            case UNTIL_CLOSE -> new Replace(current, weight);
+            case UNTIL_LAST ->
+                    mayStillChange(cast, box)
+                            ? new Replace(current, weight)
+                            : new AlreadyVoted(current.revision(), current.castAt());
+        };
+    }
+
+    /** The last minutes begin at an exact instant; from that instant on, nothing can be changed. */
+    private static boolean mayStillChange(SubmittedBallot cast, BoxStatus box) {
+        Duration last = Duration.ofMinutes(cast.box().rules().provisions().finalMinutes());
+        return cast.receivedAt().isBefore(box.endsAt().minus(last));
+    }
+}

@@ -1,0 +1,48 @@
+package com.rechain.dao.voting.casting.writer.decision;
+
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.ballot.BallotKey;
+import com.rechain.dao.voting.box.ballot.CurrentBallot;
+import com.rechain.dao.voting.box.ballot.KeyedRequest;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * What a transaction has read and locked before it decides a batch.
+ *
+ * @param weights the weight that each locked entry gives now: the entries of the voters, and of the
+ *     delegates who may lose weight to them
+ * @param current the current ballots of all of them
+ * @param keys the idempotency keys that were used before
+ * @param liveFlows by voter, the flows that end when this voter casts a first ballot
+ */
+public record BatchFacts(
+        Map<UUID, BoxStatus> boxes,
+        Map<BallotKey, BigInteger> weights,
+        Map<BallotKey, CurrentBallot> current,
+        Map<KeyedRequest.Slot, UsedKey> keys,
+        Map<BallotKey, List<FlowKey.LiveFlow>> liveFlows) {
+
+    /** Facts about votes without delegated weight. */
+    public BatchFacts(
+            Map<UUID, BoxStatus> boxes,
+            Map<BallotKey, BigInteger> weights,
+            Map<BallotKey, CurrentBallot> current,
+            Map<KeyedRequest.Slot, UsedKey> keys) {
+        this(boxes, weights, current, keys, Map.of());
+    }
+
+    /** The same facts with new ends for the given boxes. */
+    public BatchFacts ending(Map<UUID, Instant> ends) {
+        Map<UUID, BoxStatus> moved = new HashMap<>(boxes);
+        ends.forEach((id, end) -> moved.computeIfPresent(id, (_, row) -> row.ending(end)));
+        return new BatchFacts(moved, weights, current, keys, liveFlows);
+    }
+
+    /** The request that a key was used for, and the receipt that was sent. */
+    public record UsedKey(String requestHash, String receipt) {}
+}

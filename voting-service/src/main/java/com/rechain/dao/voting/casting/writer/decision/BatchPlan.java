@@ -1,0 +1,203 @@
+package com.rechain.dao.voting.casting.writer.decision;
+
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.voting.box.ballot.BallotKey;
+import com.rechain.dao.voting.box.ballot.CastOutcome;
+import com.rechain.dao.voting.box.ballot.CastOutcome.Accepted;
+import com.rechain.dao.voting.box.ballot.CastOutcome.KeyReused;
+import com.rechain.dao.voting.box.ballot.CastOutcome.Repeated;
+import com.rechain.dao.voting.box.ballot.CastOutcome.Replaced;
+import com.rechain.dao.voting.box.ballot.CastOutcome.Replayed;
+import com.rechain.dao.voting.box.ballot.CurrentBallot;
+import com.rechain.dao.voting.box.ballot.KeyedRequest;
+import com.rechain.dao.voting.box.ballot.KeyedRequest.Slot;
+import com.rechain.dao.voting.box.ballot.Receipt;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.casting.writer.decision.BatchFacts.UsedKey;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one transaction writes for a batch of ballots. The ballots are decided one by one in their
+ * order, so a later ballot of a voter sees the earlier one. Pure: it does not read the database.
+ */
+public final class BatchPlan {
+
+    /** A ballot that will be recorded. */
+    public record Recorded(SubmittedBallot cast, Receipt receipt) {}
+
+    /**
+     * The last ballot of a voter in this batch, which becomes the current one.
+     *
+     * @param replaces the revision that is current in the database, 0 if there is none
+     */
+    public record Current(Receipt receipt, int replaces) {}
+
+    /** A counter of the tally. Counters are locked in this order. */
+    public record Counter(UUID proposalId, String choice) implements Comparable<Counter> {
+        @Override
+        public int compareTo(Counter other) {
+            int order = proposalId.compareTo(other.proposalId);
+            return order != 0 ? order : choice.compareTo(other.choice);
+        }
+    }
+
+    /** An idempotency key that this batch uses. */
+    public record Used(KeyedRequest request, String receipt) {}
+
+    private final BatchFacts facts;
+    private final Map<BallotKey, CurrentBallot> ballots;
+    private final Map<BallotKey, BigInteger> weights;
+    private final Map<Slot, UsedKey> keys;
+    private final DelegationOverrides overrides;
+    private final List<CastOutcome> outcomes = new ArrayList<>();
+    private final List<Recorded> recorded = new ArrayList<>();
+    private final Map<BallotKey, Current> currents = new LinkedHashMap<>();
+    private final CounterChanges counters = new CounterChanges();
+    private final List<Used> used = new ArrayList<>();
+
+    private BatchPlan(BatchFacts facts) {
+        this.facts = facts;
+        this.ballots = new HashMap<>(facts.current());
+        this.weights = new HashMap<>(facts.weights());
+        this.keys = new HashMap<>(facts.keys());
+        this.overrides = new DelegationOverrides(facts.liveFlows());
+    }
+
+    public static BatchPlan of(List<SubmittedBallot> casts, BatchFacts facts) {
+        BatchPlan plan = new BatchPlan(facts);
+        casts.forEach(cast -> plan.outcomes.add(plan.decide(cast)));
+        return plan;
+    }
+
+    private CastOutcome decide(SubmittedBallot cast) {
+        KeyedRequest request = cast.request();
+        UsedKey before = request == null ? null : keys.get(request.slot());
+        if (request != null && before != null) {
+            return before.requestHash().equals(request.requestHash())
+                    ? new Replayed(before.receipt())
+                    : new KeyReused();
+        }
+        return switch (ruling(cast)) {
+            case BallotDecision.First(BigInteger weight) -> {
+                String receipt = record(cast, null, weight);
+                override(cast);
+                yield new Accepted(receipt);
+            }
+            case BallotDecision.Replace(CurrentBallot current, BigInteger weight) ->
+                    new Replaced(record(cast, current, weight));
+            case BallotDecision.Repeat(CurrentBallot current) -> {
+                use(request, current.receipt());
+                yield new Repeated(current.receipt());
+            }
+            case BallotDecision.NotEligible() -> new CastOutcome.NotEligible();
+            case BallotDecision.NoWeightLeft() -> new CastOutcome.NoWeightLeft();
+            case BallotDecision.AlreadyVoted(int revision, var castAt) ->
+                    new CastOutcome.AlreadyVoted(revision, castAt);
+            case BallotDecision.NotOpen(String state, var startsAt, var endsAt) ->
+                    new CastOutcome.NotOpen(state, startsAt, endsAt);
+        };
+    }
+
+    private BallotDecision ruling(SubmittedBallot cast) {
+        return BallotRules.decide(
+                cast,
+                Objects.requireNonNull(facts.boxes().get(cast.box().proposalId())),
+                weights.get(cast.key()),
+                ballots.get(cast.key()));
+    }
+
+    private String record(
+            SubmittedBallot cast, @Nullable CurrentBallot replaced, BigInteger weight) {
+        int revision = replaced == null ? 1 : replaced.revision() + 1;
+        Receipt receipt = Receipt.of(cast, revision, weight);
+        CurrentBallot current = CurrentBallot.of(receipt);
+        CurrentBallot stored = facts.current().get(cast.key());
+        recorded.add(new Recorded(cast, receipt));
+        currents.put(cast.key(), new Current(receipt, stored == null ? 0 : stored.revision()));
+        ballots.put(cast.key(), current);
+        if (replaced != null) {
+            counters.take(cast.box(), replaced);
+        }
+        counters.add(cast.box(), current);
+        use(cast.request(), current.receipt());
+        return current.receipt();
+    }
+
+    /**
+     * A voter who votes in person takes back the delegated weight, whether or not the delegate has
+     * voted.
+     */
+    private void override(SubmittedBallot cast) {
+        overrides
+                .take(cast.key())
+                .forEach((target, amount) -> {
+                    weights.computeIfPresent(target, (_, had) -> had.subtract(amount));
+                    CurrentBallot ballot = ballots.get(target);
+                    if (ballot != null) {
+                        reweigh(cast, target, ballot, ballot.weight().subtract(amount));
+                    }
+                });
+    }
+
+    private void reweigh(
+            SubmittedBallot cast, BallotKey target, CurrentBallot ballot, BigInteger less) {
+        CurrentBallot lighter = ballot.carrying(less);
+        ballots.put(target, lighter);
+        counters.take(cast.box(), ballot);
+        counters.add(cast.box(), lighter);
+        overrides.reweighted(
+                new BallotReweighted(
+                        target,
+                        cast.voterId(),
+                        ballot.revision(),
+                        ballot.weight(),
+                        less,
+                        cast.receivedAt(),
+                        cast.traceparent()));
+    }
+
+    private void use(@Nullable KeyedRequest request, String receipt) {
+        if (request != null) {
+            keys.put(request.slot(), new UsedKey(request.requestHash(), receipt));
+            used.add(new Used(request, receipt));
+        }
+    }
+
+    /**
+     * One outcome per ballot, in the order of the ballots. They are true once the transaction has
+     * committed.
+     */
+    public List<CastOutcome> outcomes() {
+        return outcomes;
+    }
+
+    public List<Recorded> recorded() {
+        return recorded;
+    }
+
+    public List<Current> currents() {
+        return List.copyOf(currents.values());
+    }
+
+    /** The changes of the tally's counters, without those that are zero. */
+    public Map<Counter, Count> counters() {
+        return counters.all();
+    }
+
+    /** The weight that the voters of this batch take back from their delegates. */
+    public DelegationOverrides overrides() {
+        return overrides;
+    }
+
+    public List<Used> used() {
+        return used;
+    }
+}

@@ -1,0 +1,39 @@
+package com.rechain.dao.voting.casting.writer.decision;
+
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.ballot.CurrentBallot;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Counter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The changes that a batch makes to the counters. A ballot without weight is stored but not
+ * counted.
+ */
+final class CounterChanges {
+    private final Map<Counter, Count> changes = new TreeMap<>();
+
+    void add(Box box, CurrentBallot ballot) {
+        change(box, ballot, Count.ofOne(ballot.weight()));
+    }
+
+    void take(Box box, CurrentBallot ballot) {
+        change(box, ballot, Count.ofOne(ballot.weight()).negated());
+    }
+
+    /** The changes in the order in which counters are locked, without those that are zero. */
+    Map<Counter, Count> all() {
+        Map<Counter, Count> all = new LinkedHashMap<>(changes);
+        all.values().removeIf(Count::isZero);
+        return all;
+    }
+
+    private void change(Box box, CurrentBallot ballot, Count change) {
+        if (ballot.weight().signum() > 0) {
+            String counter = box.counter(ballot.choice(), ballot.weight());
+            changes.merge(new Counter(box.proposalId(), counter), change, Count::plus);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package com.rechain.dao.voting.casting.writer.decision;
+
+import com.rechain.dao.voting.box.ballot.BallotKey;
+import com.rechain.dao.voting.casting.writer.decision.FlowKey.LiveFlow;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The delegated weight that the voters of a batch take back by voting in person. A flow of weight
+ * ends once, with the first ballot of a voter on its path. The losses of each delegate are added
+ * up.
+ */
+public final class DelegationOverrides {
+    private final Map<BallotKey, List<LiveFlow>> liveFlows;
+    private final Map<FlowKey, UUID> flows = new LinkedHashMap<>();
+    private final SortedMap<BallotKey, BigInteger> entries = new TreeMap<>();
+    private final List<BallotReweighted> ballots = new ArrayList<>();
+
+    /**
+     * @param liveFlows the live flows, by the voters on their paths
+     */
+    DelegationOverrides(Map<BallotKey, List<LiveFlow>> liveFlows) {
+        this.liveFlows = liveFlows;
+    }
+
+    /** Ends the live flows of a voter; returns how much weight each delegate loses. */
+    Map<BallotKey, BigInteger> take(BallotKey voter) {
+        Map<BallotKey, BigInteger> taken = new TreeMap<>();
+        for (LiveFlow flow : liveFlows.getOrDefault(voter, List.of())) {
+            if (flows.putIfAbsent(flow.key(), voter.voterId()) == null) {
+                taken.merge(flow.target(), flow.amount(), BigInteger::add);
+            }
+        }
+        taken.forEach((target, amount) -> entries.merge(target, amount, BigInteger::add));
+        return taken;
+    }
+
+    void reweighted(BallotReweighted ballot) {
+        ballots.add(ballot);
+    }
+
+    /** The flows that end, with the voter who ended each. */
+    public Map<FlowKey, UUID> flows() {
+        return flows;
+    }
+
+    /** How much weight each electorate entry loses. */
+    public SortedMap<BallotKey, BigInteger> entries() {
+        return entries;
+    }
+
+    /** The ballots that lose weight, once for each loss. */
+    public List<BallotReweighted> ballots() {
+        return ballots;
+    }
+}

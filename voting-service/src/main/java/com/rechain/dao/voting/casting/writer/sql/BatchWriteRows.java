@@ -1,0 +1,200 @@
+package com.rechain.dao.voting.casting.writer.sql;
+
+import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
+import com.rechain.dao.platform.background.event.outbox.OutboxRows;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.voting.box.ballot.KeyedRequest;
+import com.rechain.dao.voting.box.ballot.Receipt;
+import com.rechain.dao.voting.casting.writer.decision.BatchEvents;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Counter;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Current;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Recorded;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Used;
+import com.rechain.dao.voting.log.store.LogQueueRows;
+import com.rechain.dao.voting.secret.election.SecretBallotRows;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a plan in one round trip, with one statement for each kind of row. */
+final class BatchWriteRows {
+    private static final String REVISION =
+            "INSERT INTO ballot_revision (proposal_id, voter_id, revision, choice, weight, reason, nonce, ballot_hash, cast_at, receipt) VALUES ";
+    private static final String BALLOT =
+            "INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, reason_hash, ballot_hash, cast_at) VALUES ";
+
+    // cast_at does not change: lists are sorted by it, and a ballot must not move while clients
+    // read page after page. The time of the current revision is in ballot_revision.
+    // An upsert, because one statement can then replace many ballots. The lock on the voter's
+    // entry keeps others from replacing the same ballot; the key of ballot_revision would refuse it
+    // too.
+    private static final String REPLACING =
+            """
+             ON DUPLICATE KEY UPDATE revision = VALUES(revision), choice = VALUES(choice), weight = VALUES(weight),
+                reason_hash = VALUES(reason_hash), ballot_hash = VALUES(ballot_hash)\
+            """;
+
+    /** An upsert counts 2 for a row that it updated, and 1 for a row that it inserted. */
+    private static final int REPLACED = 2;
+
+    private static final String COUNT =
+            "INSERT INTO tally_counter (proposal_id, choice, shard, weight, ballots) VALUES ";
+    private static final String ADDING =
+            " ON DUPLICATE KEY UPDATE weight = weight + VALUES(weight), ballots = ballots + VALUES(ballots)";
+    private static final String KEY =
+            "INSERT INTO idempotency_key (scope_id, caller_id, request_key, request_hash, status, body, created_at) VALUES ";
+
+    private BatchWriteRows() {}
+
+    static void write(Connection connection, BatchPlan plan, int shard, Instant now)
+            throws SQLException {
+        List<Sql> statements = new ArrayList<>();
+        List<Receipt> replacements = receipts(plan.currents(), current -> current.replaces() > 0);
+        add(statements, REVISION, plan.recorded(), BatchWriteRows::revision, "");
+        int replacing = statements.size();
+        add(statements, BALLOT, replacements, BatchWriteRows::ballot, REPLACING);
+        add(
+                statements,
+                BALLOT,
+                receipts(plan.currents(), current -> current.replaces() == 0),
+                BatchWriteRows::ballot,
+                "");
+        plan.recorded().forEach(ballot -> encrypted(ballot).ifPresent(statements::add));
+        List<Sql> last = consequences(plan, shard, now);
+        // Overrides change ballots of this batch too. Counters come late, because all writers wait
+        // for them.
+        boolean isSplit = !plan.overrides().flows().isEmpty();
+        int[] affected =
+                send(
+                        connection,
+                        isSplit
+                                ? statements
+                                : Stream.concat(statements.stream(), last.stream()).toList());
+        if (!replacements.isEmpty() && affected[replacing] != REPLACED * replacements.size()) {
+            throw new SQLException("a ballot was missing although its voter's entry was locked");
+        }
+        if (isSplit) {
+            OverrideRows.write(connection, plan.overrides());
+            send(connection, last);
+        }
+    }
+
+    /** Counters, events, entries of the log, and answers. */
+    private static List<Sql> consequences(BatchPlan plan, int shard, Instant now) {
+        List<Sql> statements = new ArrayList<>();
+        if (!plan.recorded().isEmpty()) {
+            add(
+                    statements,
+                    COUNT,
+                    plan.counters().entrySet(),
+                    change -> counter(change.getKey(), shard, change.getValue()),
+                    ADDING);
+            List<OutboxMessage> events = BatchEvents.of(plan);
+            if (!events.isEmpty()) {
+                statements.add(OutboxRows.inserting(events));
+            }
+            statements.add(LogQueueRows.adding(logEntries(plan.recorded())));
+        }
+        add(statements, KEY, plan.used(), used -> key(used, now), "");
+        return statements;
+    }
+
+    private static int[] send(Connection connection, List<Sql> statements) throws SQLException {
+        return statements.isEmpty() ? new int[0] : Sql.updateAll(connection, statements);
+    }
+
+    private static <T> void add(
+            List<Sql> statements,
+            String insert,
+            Collection<T> rows,
+            Function<T, List<@Nullable Object>> columns,
+            String end) {
+        if (!rows.isEmpty()) {
+            statements.add(Sql.of(insert).rows(rows, columns).add(end));
+        }
+    }
+
+    private static List<LogEntry> logEntries(List<Recorded> ballots) {
+        return ballots.stream()
+                .map(Recorded::receipt)
+                .flatMap(receipt ->
+                        Stream.of(
+                                new LogEntry(receipt.proposalId(), receipt.label().hash()),
+                                new LogEntry(receipt.proposalId(), receipt.ballotHash())))
+                .toList();
+    }
+
+    private static List<@Nullable Object> revision(Recorded ballot) {
+        Receipt receipt = ballot.receipt();
+        return Sql.row(
+                receipt.proposalId(),
+                receipt.voterId(),
+                receipt.revision(),
+                receipt.choice(),
+                receipt.weight(),
+                ballot.cast().reason(),
+                bytes(receipt.nonce()),
+                bytes(receipt.ballotHash()),
+                receipt.castAt(),
+                receipt.canonical());
+    }
+
+    private static List<@Nullable Object> ballot(Receipt receipt) {
+        return Sql.row(
+                receipt.proposalId(),
+                receipt.voterId(),
+                receipt.revision(),
+                receipt.choice(),
+                receipt.weight(),
+                bytes(receipt.reasonHash()),
+                bytes(receipt.ballotHash()),
+                receipt.castAt());
+    }
+
+    private static Optional<Sql> encrypted(Recorded ballot) {
+        return Optional.ofNullable(ballot.cast().encrypted())
+                .map(text ->
+                        SecretBallotRows.putting(
+                                ballot.receipt().proposalId(), ballot.receipt().voterId(), text));
+    }
+
+    private static List<@Nullable Object> counter(Counter counter, int shard, Count change) {
+        return Sql.row(
+                counter.proposalId(), counter.choice(), shard, change.weight(), change.ballots());
+    }
+
+    /**
+     * The scope is the proposal, so that the rows of a ballot's transaction are all in one shard.
+     */
+    private static List<@Nullable Object> key(Used used, Instant now) {
+        KeyedRequest request = used.request();
+        return Sql.row(
+                request.proposalId(),
+                request.voterId(),
+                request.key(),
+                bytes(request.requestHash()),
+                200,
+                used.receipt(),
+                now);
+    }
+
+    private static List<Receipt> receipts(List<Current> currents, Predicate<Current> which) {
+        return currents.stream().filter(which).map(Current::receipt).toList();
+    }
+
+    private static byte @Nullable [] bytes(@Nullable String hex) {
+        return hex == null ? null : HexFormat.of().parseHex(hex);
+    }
+}

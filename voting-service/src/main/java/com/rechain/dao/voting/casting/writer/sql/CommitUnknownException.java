@@ -1,0 +1,20 @@
+package com.rechain.dao.voting.casting.writer.sql;
+
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
+import java.sql.SQLException;
+
+/** The connection was lost during the commit, so the plan may or may not be written. */
+public final class CommitUnknownException extends SQLException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient BatchPlan plan;
+
+    public CommitUnknownException(BatchPlan plan, SQLException cause) {
+        super(cause.getMessage(), cause.getSQLState(), cause.getErrorCode(), cause);
+        this.plan = plan;
+    }
+
+    public BatchPlan plan() {
+        return plan;
+    }
+}

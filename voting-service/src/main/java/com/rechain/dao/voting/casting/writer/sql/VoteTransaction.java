@@ -1,0 +1,136 @@
+package com.rechain.dao.voting.casting.writer.sql;
+
+import com.rechain.dao.platform.storage.clock.PrimaryTime;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.ballot.BallotKey;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.casting.writer.decision.BatchFacts;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Recorded;
+import io.agroal.api.AgroalDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/**
+ * Writes each batch in one transaction on the primary, at READ COMMITTED. It takes four round
+ * trips: begin and lock the boxes, lock the entries, write, commit. The transaction begins with the
+ * first lock, so it is ended by statements too, not by JDBC.
+ */
+public final class VoteTransaction implements BatchStore {
+    private static final Logger LOG = Logger.getLogger(VoteTransaction.class);
+
+    private final AgroalDataSource primary;
+    private final Clock clock;
+    private final PrimaryTime time;
+    private final int shard;
+
+    /**
+     * @param shard the shard of the tally's counters that this writer changes
+     */
+    public VoteTransaction(AgroalDataSource primary, Clock clock, PrimaryTime time, int shard) {
+        this.time = time;
+        this.primary = primary;
+        this.clock = clock;
+        this.shard = shard;
+    }
+
+    @Override
+    public Written write(List<SubmittedBallot> batch) throws SQLException {
+        try (Connection connection = primary.getConnection()) {
+            BatchPlan plan = prepare(connection, batch);
+            commit(connection, plan);
+            return new Written(plan.outcomes(), time.latest());
+        }
+    }
+
+    private BatchPlan prepare(Connection connection, List<SubmittedBallot> batch)
+            throws SQLException {
+        try {
+            Instant now = clock.instant();
+            BatchFacts facts = BatchLockRows.read(connection, batch);
+            BatchPlan plan = BatchPlan.of(batch, facts);
+            Map<UUID, Instant> ends = new VoteEndMover(connection, batch, facts).by(plan, now);
+            if (!ends.isEmpty()) {
+                // With the new end, other ballots of the batch may be in time or too late.
+                plan = BatchPlan.of(batch, facts.ending(ends));
+            }
+            BatchWriteRows.write(connection, plan, shard, now);
+            return plan;
+        } catch (SQLException e) {
+            // A driver that loses its connection in the middle of a batch reports a closed
+            // statement.
+            throw rollBack(connection) ? e : new SQLNonTransientConnectionException(e);
+        } catch (RuntimeException | Error e) {
+            rollBack(connection);
+            throw e;
+        }
+    }
+
+    private static void commit(Connection connection, BatchPlan plan) throws SQLException {
+        try {
+            Sql.of("COMMIT").update(connection);
+        } catch (SQLException e) {
+            rollBack(connection);
+            throw new CommitUnknownException(plan, e);
+        }
+    }
+
+    /**
+     * Returns whether the connection still works. If it is lost, the server rolls back by itself.
+     */
+    private static boolean rollBack(Connection connection) {
+        try {
+            Sql.of("ROLLBACK").update(connection);
+            return true;
+        } catch (SQLException e) {
+            LOG.debugf(
+                    "Failed to roll back; the server does it when the connection ends: %s",
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    /**
+     * The lost transaction locks its voters' entries until it ends. Once this transaction gets the
+     * locks, the lost one has ended.
+     */
+    @Override
+    public Optional<Written> written(BatchPlan plan) throws SQLException {
+        try (Connection connection = primary.getConnection()) {
+            Sql.of("START TRANSACTION").update(connection);
+            try {
+                return isWritten(connection, plan)
+                        ? Optional.of(new Written(plan.outcomes(), time.latest()))
+                        : Optional.empty();
+            } finally {
+                rollBack(connection);
+            }
+        }
+    }
+
+    private static boolean isWritten(Connection connection, BatchPlan plan) throws SQLException {
+        if (plan.recorded().isEmpty()) {
+            return true;
+        }
+        BatchLockRows.lockEntries(connection, voters(plan), "");
+        return BatchLockRows.isRecorded(connection, plan.recorded().getFirst().receipt());
+    }
+
+    private static SortedSet<BallotKey> voters(BatchPlan plan) {
+        return plan.recorded().stream()
+                .map(Recorded::cast)
+                .map(SubmittedBallot::key)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

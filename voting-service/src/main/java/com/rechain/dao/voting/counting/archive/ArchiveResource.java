@@ -1,0 +1,225 @@
+package com.rechain.dao.voting.counting.archive;
+
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.export.DownloadName;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.Phase;
+import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import com.rechain.dao.voting.counting.archive.auditor.AuditorLinks;
+import com.rechain.dao.voting.counting.result.MissingResultProblems;
+import com.rechain.dao.voting.counting.result.ResultDocument;
+import com.rechain.dao.voting.counting.result.ResultRows;
+import com.rechain.dao.voting.secret.election.SecretElection;
+import com.rechain.dao.voting.secret.election.SecretElectionRows;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** The HTTP route to the archive of a closed vote, which {@code ./dao verify} checks. */
+@Path("/api/v1/proposals/{id}/ballots/export")
+@Tag(name = "votes")
+@RunOnVirtualThread
+public class ArchiveResource {
+    private static final String ZIP = "application/zip";
+
+    private final BoxAccess boxes;
+    private final PrimaryFirstReads reads;
+    private final VoteArchives archives;
+    private final MissingResultProblems missing;
+    private final TitleLookup titles;
+    private final Boxes all;
+    private final AuditorLinks auditors;
+    private final CurrentCaller caller;
+
+    ArchiveResource(
+            BoxAccess boxes,
+            PrimaryFirstReads reads,
+            VoteArchives archives,
+            MissingResultProblems missing,
+            TitleLookup titles,
+            Boxes all,
+            AuditorLinks auditors,
+            CurrentCaller caller) {
+        this.all = all;
+        this.auditors = auditors;
+        this.boxes = boxes;
+        this.reads = reads;
+        this.archives = archives;
+        this.missing = missing;
+        this.titles = titles;
+        this.caller = caller;
+    }
+
+    @GET
+    @Path("/archive")
+    @Operation(
+            operationId = "exportArchive",
+            summary = "All that is needed to verify a closed vote, as one file",
+            description =
+                    "The text, the rules, the electorate, the ballots that count, the result, and their proofs from the public log."
+                            + " `./dao verify` checks it. docs/formats/archive.md describes it.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The archive",
+            content =
+                    @Content(
+                            mediaType = ZIP,
+                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @APIResponse(
+            responseCode = "404",
+            description =
+                    "not-found: no such proposal, or you may not see it; result-not-ready, with endsAt; no-result: the vote was canceled")
+    @APIResponse(
+            responseCode = "423",
+            description = "result-sealed: hidden until voting closes, and not certified yet")
+    @APIResponse(
+            responseCode = "503",
+            description =
+                    "unavailable: the result is not in the log yet; repeat the request after Retry-After")
+    public Response archive(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("since")
+                    @Parameter(
+                            description =
+                                    "The size of an earlier checkpoint. The archive then proves that the log continues it.")
+                    @Min(0)
+                    @Nullable Long since,
+            @HeaderParam("Auditor-Link")
+                    @Parameter(
+                            description =
+                                    "What follows the # in an auditor's link. It takes the place of a sign-in.")
+                    @Nullable String link) {
+        Optional<Box> box =
+                link == null
+                        ? boxes.find(proposalId, caller.userId())
+                        : all.find(proposalId).filter(_ -> auditors.admits(proposalId, link));
+        if (box.isEmpty()) {
+            return CacheableResponses.noProposal();
+        }
+        return reads.read(connection -> ResultRows.find(connection, proposalId))
+                .map(result ->
+                        download(
+                                new VoteArchives.Subject(
+                                        box.get(),
+                                        result.outcome(),
+                                        result.document(),
+                                        VoteRecord.Kind.RESULT),
+                                since))
+                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+    }
+
+    @GET
+    @Path("/encrypted-archive")
+    @Operation(
+            operationId = "exportEncryptedArchive",
+            summary = "The archive of a secret vote whose totals are still encrypted",
+            description =
+                    "Trustees check it before they decrypt. Its result.json has no count, and its outcome is TALLYING.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The archive",
+            content =
+                    @Content(
+                            mediaType = ZIP,
+                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @APIResponse(
+            responseCode = "404",
+            description = "not-found: no such proposal, or you may not see it")
+    @APIResponse(
+            responseCode = "409",
+            description = "state-conflict: the vote does not wait for trustees")
+    @APIResponse(
+            responseCode = "503",
+            description =
+                    "unavailable: the totals are not in the log yet; repeat the request after Retry-After")
+    public Response encryptedArchive(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("since")
+                    @Parameter(description = "The size of an earlier checkpoint")
+                    @Min(0)
+                    @Nullable Long since) {
+        return boxes.find(proposalId, caller.userId())
+                .map(box ->
+                        reads.read(connection -> encrypted(connection, box))
+                                .map(subject -> download(subject, since))
+                                .orElseGet(() ->
+                                        ProblemResponses.of(
+                                                PlatformProblem.STATE_CONFLICT.with(
+                                                        "This vote does not wait for trustees to open its result."))))
+                .orElseGet(CacheableResponses::noProposal);
+    }
+
+    private static Optional<VoteArchives.Subject> encrypted(Connection connection, Box box)
+            throws SQLException {
+        BoxStatus status = BoxRows.status(connection, box.proposalId()).orElseThrow();
+        if (status.state() != BoxState.DECRYPTING
+                || SecretElectionRows.find(connection, box.proposalId())
+                        .map(SecretElection::tally)
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        String root = ElectorateRows.find(connection, box.proposalId()).orElseThrow().merkleRoot();
+        return Optional.of(
+                new VoteArchives.Subject(
+                        box,
+                        Phase.TALLYING.name(),
+                        ResultDocument.frame(box, status).withoutCount(root),
+                        VoteRecord.Kind.SECRET_TALLY));
+    }
+
+    private Response download(VoteArchives.Subject subject, @Nullable Long since) {
+        return archives.prepare(subject, since == null ? 0 : since)
+                .map(this::download)
+                .orElseGet(ArchiveResource::notLoggedYet);
+    }
+
+    private Response download(VoteArchives.Content content) {
+        UUID proposalId = content.box().proposalId();
+        DownloadName name =
+                new DownloadName("archive", proposalId.toString(), titles.of(proposalId));
+        return Response.ok((StreamingOutput) output -> archives.write(content, output))
+                .type(ZIP)
+                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CONTENT_DISPOSITION, name.disposition("zip"))
+                .build();
+    }
+
+    private static Response notLoggedYet() {
+        return ProblemResponses.of(
+                PlatformProblem.UNAVAILABLE
+                        .with("The result is not in the public log yet. Try again in a second.")
+                        .retryAfter(Duration.ofSeconds(1)));
+    }
+}

@@ -1,0 +1,158 @@
+package com.rechain.dao.voting.counting.archive;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.rechain.dao.platform.storage.clock.PrimaryTime;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.WithdrawalRows;
+import com.rechain.dao.voting.box.electorate.store.Electorate;
+import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import com.rechain.dao.voting.box.proposal.ProposalServiceApi;
+import com.rechain.dao.voting.log.LogReads;
+import com.rechain.dao.voting.log.store.LogEntryRows;
+import com.rechain.dao.voting.log.store.LogHead;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.log.store.SignedCheckpoint;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/** Prepares and writes the archives of certified votes. */
+@ApplicationScoped
+public class VoteArchives {
+    private static final int ATTEMPTS = 10;
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    private final PrimaryFirstReads newest;
+    private final ReplicaReads reads;
+    private final LogReads log;
+    private final ProposalServiceApi proposals;
+    private final PrimaryTime time;
+
+    VoteArchives(
+            PrimaryFirstReads newest,
+            ReplicaReads reads,
+            LogReads log,
+            @RestClient ProposalServiceApi proposals,
+            PrimaryTime time) {
+        this.time = time;
+        this.newest = newest;
+        this.reads = reads;
+        this.log = log;
+        this.proposals = proposals;
+    }
+
+    /**
+     * What is known of an archive before its first byte is sent.
+     *
+     * @param since the size of a checkpoint that the caller has seen, or 0
+     * @param fresh an instant at which the database had all that the checkpoint covers
+     */
+    public record Content(
+            Box box,
+            String vote,
+            String result,
+            SignedCheckpoint checkpoint,
+            long since,
+            long fresh) {}
+
+    /**
+     * What an archive proves.
+     *
+     * @param last the record that the checkpoint must cover
+     */
+    public record Subject(Box box, String outcome, String document, VoteRecord.Kind last) {
+        UUID proposalId() {
+            return box.proposalId();
+        }
+    }
+
+    /** Waits a moment for a new result to get its place in the log; empty if it does not. */
+    public Optional<Content> prepare(Subject result, long since) {
+        Optional<Content> content = prepareNow(result, since);
+        for (int attempt = 1; attempt < ATTEMPTS && content.isEmpty(); attempt++) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            content = prepareNow(result, since);
+        }
+        return content;
+    }
+
+    public void write(Content content, OutputStream output) throws IOException {
+        new ArchiveWriter(content, reads, log, output).write();
+    }
+
+    private Optional<Content> prepareNow(Subject result, long since) {
+        UUID proposalId = result.proposalId();
+        LogHead head = log.head();
+        long needed =
+                newest.read(0, connection -> sizeWith(connection, proposalId, result.last()))
+                        .value();
+        // The cosigned checkpoint proves more, if it is late enough.
+        return Optional.ofNullable(head.witnessed())
+                .filter(cosigned -> cosigned.size() >= Math.max(since, needed))
+                .or(head::newest)
+                .filter(signed -> signed.size() >= needed)
+                .map(signed ->
+                        new Content(
+                                result.box(),
+                                vote(result),
+                                result.document(),
+                                signed,
+                                since,
+                                time.latest()));
+    }
+
+    /** The size from which on the log has a record; 0 for one from before the log. */
+    private static long sizeWith(Connection connection, UUID proposalId, VoteRecord.Kind kind)
+            throws SQLException {
+        Optional<LogEntry> entry = LogRecordRows.find(connection, proposalId, kind);
+        return entry.isEmpty()
+                ? 0
+                : LogEntryRows.position(connection, entry.get())
+                        .map(position -> position + 1)
+                        .orElse(Long.MAX_VALUE);
+    }
+
+    /** The wording is the one that people read, so that a change to it is found. */
+    private String vote(Subject result) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("format", format(result))
+                .put("outcome", result.outcome())
+                .setAll(proposals.wording(result.proposalId()))
+                .toString();
+    }
+
+    /** The oldest format whose verifiers come to the same result. */
+    private int format(Subject result) {
+        if (newest.read(0, connection -> hasIneligible(connection, result.box())).value()) {
+            return ArchiveFile.INELIGIBLE_FORMAT;
+        }
+        JsonNode document = StrictJson.parse(result.document()).orElseThrow();
+        boolean isSealed =
+                document.has("sealed")
+                        || (result.box().rules().isSecret()
+                                && document.at("/cast/ballots").asText().equals("0"));
+        return isSealed ? ArchiveFile.SEALED_FORMAT : ArchiveFile.FORMAT;
+    }
+
+    private static boolean hasIneligible(Connection connection, Box box) throws SQLException {
+        return !WithdrawalRows.find(connection, box).isEmpty()
+                || ElectorateRows.find(connection, box.proposalId())
+                        .map(Electorate::proxies)
+                        .isPresent();
+    }
+}

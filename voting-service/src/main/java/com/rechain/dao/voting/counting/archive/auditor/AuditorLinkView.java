@@ -1,0 +1,22 @@
+package com.rechain.dao.voting.counting.archive.auditor;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** The auditor's link of a vote. */
+@Schema(name = "AuditorLink")
+@JsonInclude(JsonInclude.Include.ALWAYS)
+public record AuditorLinkView(
+        @Schema(description = "Null if the vote has no link") @Nullable Instant expiresAt,
+        @Schema(
+                        description =
+                                "The link without the platform's address; only in the answer that makes it")
+                @Nullable String path) {
+    /** Leaves the secret out, so that no log has it. */
+    @Override
+    public String toString() {
+        return "AuditorLinkView[" + expiresAt + "]";
+    }
+}

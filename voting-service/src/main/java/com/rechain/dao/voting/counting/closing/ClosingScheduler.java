@@ -1,0 +1,33 @@
+package com.rechain.dao.voting.counting.closing;
+
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.voting.box.BoxRows;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Closes votes that have ended. Runs on every instance. */
+@ApplicationScoped
+public class ClosingScheduler {
+    private final VoteCloser closer;
+    private final BooleanSupplier isDue;
+
+    ClosingScheduler(VoteCloser closer, ClosingConfig config, DueWork work) {
+        isDue = work.watch("closing", now -> List.of(BoxRows.anyEnded(now.minus(config.grace()))));
+        this.closer = closer;
+    }
+
+    @Scheduled(
+            identity = "close the votes that have ended",
+            every = "${dao.closing.every:1s}",
+            concurrentExecution = ConcurrentExecution.SKIP)
+    @RunOnVirtualThread
+    void closeDue() {
+        if (isDue.getAsBoolean()) {
+            closer.closeDue();
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package com.rechain.dao.voting.counting.closing;
+
+import org.jspecify.annotations.NullMarked;

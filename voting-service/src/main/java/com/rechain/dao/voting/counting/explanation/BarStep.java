@@ -1,0 +1,89 @@
+package com.rechain.dao.voting.counting.explanation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.rules.Comparison;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A threshold of the rules, with the numbers of the document: {@code measured × denominator} must
+ * be more than, or at least, {@code whole × numerator}.
+ *
+ * @param base what was measured
+ * @param left the first product
+ * @param right the second product
+ * @param holds whether the threshold is reached
+ */
+record BarStep(
+        StepCode code,
+        String base,
+        String measured,
+        String denominator,
+        String left,
+        Comparison comparison,
+        String whole,
+        String numerator,
+        String right,
+        boolean holds)
+        implements Step {
+    private static final Map<String, StepCode> FIELDS = fields();
+
+    /** The thresholds of a document, in the order in which they are explained. */
+    private static Map<String, StepCode> fields() {
+        Map<String, StepCode> fields = new LinkedHashMap<>();
+        fields.put("quorum", StepCode.QUORUM);
+        fields.put("veto", StepCode.VETO);
+        fields.put("approval", StepCode.APPROVAL);
+        fields.put("minimumApproval", StepCode.MINIMUM_APPROVAL);
+        return fields;
+    }
+
+    static List<BarStep> all(JsonNode result) {
+        List<BarStep> bars = new ArrayList<>();
+        FIELDS.forEach((field, code) -> {
+            if (result.has(field)) {
+                bars.add(of(code, result.path(field)));
+            }
+        });
+        return bars;
+    }
+
+    private static BarStep of(StepCode code, JsonNode bar) {
+        return new BarStep(
+                code,
+                bar.path("base").asText(),
+                bar.path("measured").asText(),
+                bar.path("denominator").asText(),
+                bar.path("left").asText(),
+                Comparison.valueOf(bar.path("comparison").asText()),
+                bar.path("whole").asText(),
+                bar.path("numerator").asText(),
+                bar.path("right").asText(),
+                bar.path("holds").asBoolean());
+    }
+
+    @Override
+    public String text() {
+        return "%s over %s: %s × %s = %s must be %s %s × %s = %s: %s."
+                .formatted(
+                        name(),
+                        base,
+                        measured,
+                        denominator,
+                        left,
+                        comparison == Comparison.GT ? "more than" : "at least",
+                        whole,
+                        numerator,
+                        right,
+                        holds ? "it is" : "it is not");
+    }
+
+    /** The code in words, such as "Minimum approval". */
+    private String name() {
+        String words = code.name().replace('_', ' ');
+        return words.charAt(0) + words.substring(1).toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,113 @@
+package com.rechain.dao.voting.counting.explanation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.outcome.DecidedBy;
+import com.rechain.dao.tally.outcome.Verdict;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What decided a vote, as one sentence.
+ *
+ * @param options the options that the sentence names
+ */
+record ReasonStep(StepCode code, String text, List<Option> options) implements Step {
+    /** If one of these decides, the result of a draw does not matter. */
+    private static final Set<DecidedBy> BEFORE_A_DRAW =
+            EnumSet.of(DecidedBy.SURVEY, DecidedBy.QUORUM, DecidedBy.OBJECTION, DecidedBy.VETO);
+
+    static List<ReasonStep> all(JsonNode result) {
+        List<ReasonStep> reasons = new ArrayList<>();
+        DecidedBy by = DecidedBy.of(result);
+        boolean drawn = result.has("drawn");
+        List<Option> tied = Option.all(result, result.path("tied"));
+        if (drawn && !BEFORE_A_DRAW.contains(by)) {
+            reasons.add(
+                    of(
+                            StepCode.DRAWN,
+                            "The published seed draws %s among those that are level.",
+                            drawn(result, tied)));
+        }
+        if (result.has("sealed")) {
+            reasons.add(
+                    of(
+                            StepCode.SEALED,
+                            "Too few have voted, so the secret ballots are never decrypted."));
+        }
+        boolean hasQuorum = by == DecidedBy.QUORUM && result.at("/quorum/holds").asBoolean();
+        if (by != DecidedBy.DRAW && !hasQuorum) {
+            reasons.add(of(by, result, tied));
+        }
+        if (by == DecidedBy.SEATS && !tied.isEmpty() && !drawn) {
+            reasons.add(
+                    of(
+                            StepCode.SEATS_OPEN,
+                            "%s are level for the last of the seats, so none of them gets one.",
+                            tied));
+        }
+        return reasons;
+    }
+
+    /** The option that was drawn, or all of them if there were several places. */
+    private static List<Option> drawn(JsonNode result, List<Option> tied) {
+        Option first = Option.of(result, result.path("drawn"));
+        List<Option> drawn = new ArrayList<>(List.of(first));
+        Option.all(result, result.path("winners")).stream()
+                .filter(winner -> !winner.equals(first) && tied.contains(winner))
+                .forEach(drawn::add);
+        return drawn;
+    }
+
+    private static ReasonStep of(DecidedBy by, JsonNode result, List<Option> tied) {
+        Verdict outcome = Verdict.valueOf(result.path("outcome").asText());
+        boolean success = outcome == Verdict.SUCCEEDED;
+        List<Option> winners = Option.all(result, result.path("winners"));
+        return switch (by) {
+            case SURVEY -> of(StepCode.SURVEY, "A survey decides nothing.");
+            case QUORUM -> of(StepCode.QUORUM_MISSED, "The quorum is not reached.");
+            case OBJECTION -> of(StepCode.OBJECTION_REACHED, "Enough are against to stop it.");
+            case NO_OBJECTION -> of(StepCode.OBJECTION_MISSED, "Too few are against to stop it.");
+            case VETO -> of(StepCode.VETO_REACHED, "The veto is reached.");
+            case TIE ->
+                    outcome == Verdict.TIED
+                            ? of(StepCode.LEVEL, "%s are level.", tied)
+                            : of(
+                                    StepCode.LEVEL_DEFEATED,
+                                    "%s are level, which is a defeat by the rules of this vote.",
+                                    tied);
+            case DRAW ->
+                    throw new IllegalArgumentException(
+                            "a draw has its own step, which names the options that were drawn");
+            case NO_SUPPORT ->
+                    of(StepCode.NO_SUPPORT, "No weight is in favour, so nothing passes.");
+            case APPROVAL ->
+                    success
+                            ? of(StepCode.APPROVAL_REACHED, "The share in favour is large enough.")
+                            : of(StepCode.APPROVAL_MISSED, "The share in favour is too small.");
+            case MINIMUM_APPROVAL ->
+                    of(StepCode.MINIMUM_APPROVAL_MISSED, "Too little weight is in favour.");
+            case DEFAULT_OPTION ->
+                    of(
+                            StepCode.DEFAULT_OPTION_AHEAD,
+                            "The option that stands for none of the others is ahead.");
+            case LEAD -> of(StepCode.AHEAD, "%s is ahead of all others.", winners);
+            case SEATS -> of(StepCode.SEATS_WON, "The seats go to %s.", winners);
+            case BUDGET ->
+                    success
+                            ? of(StepCode.BUDGET_GRANTED, "The budget goes to %s.", winners)
+                            : of(
+                                    StepCode.BUDGET_UNUSED,
+                                    "No option that enough approve of fits the budget.");
+        };
+    }
+
+    private static ReasonStep of(StepCode code, String text) {
+        return new ReasonStep(code, text, List.of());
+    }
+
+    private static ReasonStep of(StepCode code, String form, List<Option> options) {
+        return new ReasonStep(code, form.formatted(Option.labels(options)), options);
+    }
+}

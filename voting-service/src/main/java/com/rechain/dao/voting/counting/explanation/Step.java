@@ -1,0 +1,119 @@
+package com.rechain.dao.voting.counting.explanation;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.outcome.Verdict;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step from the ballots to the outcome. Its sentence is made only from its own fields. Fields
+ * without a value are left out.
+ */
+@JsonPropertyOrder({"code", "text"})
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public sealed interface Step
+        permits Step.Turnout,
+                Step.Score,
+                Step.Quota,
+                RoundStep,
+                PairStep,
+                DroppedStep,
+                OfferStep,
+                BarStep,
+                ReasonStep,
+                Step.Outcome {
+
+    @JsonProperty("code")
+    StepCode code();
+
+    /** The step as an English sentence. */
+    @JsonProperty("text")
+    String text();
+
+    /**
+     * How many voted, and how many could have voted.
+     *
+     * @param represented how many more were represented; null unless the quorum counts them
+     */
+    record Turnout(
+            String ballots,
+            String weight,
+            String eligibleVoters,
+            String eligibleWeight,
+            @Nullable String represented)
+            implements Step {
+        static Turnout of(JsonNode result) {
+            return new Turnout(
+                    result.at("/cast/ballots").asText(),
+                    result.at("/cast/weight").asText(),
+                    result.at("/eligible/voters").asText(),
+                    result.at("/eligible/weight").asText(),
+                    result.at("/eligible/represented").textValue());
+        }
+
+        @Override
+        public StepCode code() {
+            return StepCode.TURNOUT;
+        }
+
+        @Override
+        public String text() {
+            String cast =
+                    "%s ballots with a weight of %s were cast; %s voters with a weight of %s could have."
+                            .formatted(ballots, weight, eligibleVoters, eligibleWeight);
+            return represented == null
+                    ? cast
+                    : cast
+                            + " Delegates represented %s of those who did not vote."
+                                    .formatted(represented);
+        }
+    }
+
+    /** The score of an option. */
+    record Score(int choice, String label, String score) implements Step {
+        static Score of(JsonNode score) {
+            return new Score(
+                    score.path("choice").asInt(),
+                    score.path("label").asText(),
+                    score.path("score").asText());
+        }
+
+        @Override
+        public StepCode code() {
+            return StepCode.SCORE;
+        }
+
+        @Override
+        public String text() {
+            return "%s: %s.".formatted(label, score);
+        }
+    }
+
+    /** The weight that wins a seat. */
+    record Quota(String quota) implements Step {
+        @Override
+        public StepCode code() {
+            return StepCode.QUOTA;
+        }
+
+        @Override
+        public String text() {
+            return "A seat takes %s.".formatted(quota);
+        }
+    }
+
+    /** How the vote ended. */
+    record Outcome(Verdict outcome) implements Step {
+        @Override
+        public StepCode code() {
+            return StepCode.OUTCOME;
+        }
+
+        @Override
+        public String text() {
+            return "Outcome: %s.".formatted(outcome);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package com.rechain.dao.voting.counting.explanation;
+
+/**
+ * The meaning of a step. Clients choose a translation by it, so the meaning of a code never
+ * changes.
+ */
+public enum StepCode {
+    TURNOUT,
+    SCORE,
+    QUOTA,
+    ROUND,
+    PAIR,
+    DROPPED,
+    OFFER,
+
+    // Thresholds, each with its numbers.
+    QUORUM,
+    VETO,
+    APPROVAL,
+    MINIMUM_APPROVAL,
+
+    // What decided the vote.
+    SEALED,
+    DRAWN,
+    SURVEY,
+    QUORUM_MISSED,
+    OBJECTION_REACHED,
+    OBJECTION_MISSED,
+    VETO_REACHED,
+    LEVEL,
+    LEVEL_DEFEATED,
+    NO_SUPPORT,
+    APPROVAL_REACHED,
+    APPROVAL_MISSED,
+    MINIMUM_APPROVAL_MISSED,
+    DEFAULT_OPTION_AHEAD,
+    AHEAD,
+    SEATS_WON,
+    SEATS_OPEN,
+    BUDGET_GRANTED,
+    BUDGET_UNUSED,
+
+    OUTCOME
+}

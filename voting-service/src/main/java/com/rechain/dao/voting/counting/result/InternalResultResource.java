@@ -1,0 +1,62 @@
+package com.rechain.dao.voting.counting.result;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Tells notification-service the certified result of a vote, for the mails about it. */
+@Path("/internal/v1/proposals/{id}/result")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalResultResource {
+    private final PrimaryFirstReads reads;
+
+    InternalResultResource(PrimaryFirstReads reads) {
+        this.reads = reads;
+    }
+
+    /** A result, and how its weights and its scores are read. */
+    public record ScaledResult(
+            @JsonUnwrapped ResultView view, WeightScale weights, WeightScale scores) {}
+
+    @GET
+    @Operation(hidden = true)
+    public Response result(@PathParam("id") UUID proposalId) {
+        return reads.read(connection -> find(connection, proposalId))
+                .map(result -> Response.ok(result).build())
+                .orElseGet(CacheableResponses::noProposal);
+    }
+
+    private static Optional<ScaledResult> find(Connection connection, UUID proposalId)
+            throws SQLException {
+        StoredResult result = ResultRows.find(connection, proposalId).orElse(null);
+        if (result == null) {
+            return Optional.empty();
+        }
+        WeightScale weights = ElectorateRows.scale(connection, proposalId);
+        Box box = BoxRows.find(connection, proposalId).orElseThrow();
+        return Optional.of(
+                new ScaledResult(
+                        ResultView.of(result, box.rules(), false),
+                        weights,
+                        box.scoreScale(weights)));
+    }
+}

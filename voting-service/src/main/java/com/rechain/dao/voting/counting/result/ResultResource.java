@@ -1,0 +1,161 @@
+package com.rechain.dao.voting.counting.result;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.export.DownloadName;
+import com.rechain.dao.platform.http.export.TableDownloads;
+import com.rechain.dao.platform.http.export.TableFormat;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.runtime.MemoryFirst;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the certified result of a vote over HTTP. */
+@Path("/api/v1/proposals/{id}/result")
+@Tag(name = "votes")
+@APIResponse(
+        responseCode = "404",
+        description =
+                "not-found: no such proposal, or you may not see it; result-not-ready, with endsAt; no-result: the vote was"
+                        + " canceled")
+@APIResponse(
+        responseCode = "423",
+        description = "result-sealed: hidden until voting closes, and not certified yet")
+public class ResultResource {
+    private final BoxAccess boxes;
+    private final ResultService results;
+    private final CacheableResponses responses;
+    private final PrimaryFirstReads reads;
+    private final MissingResultProblems missing;
+    private final TableDownloads downloads;
+    private final TitleLookup titles;
+    private final CurrentCaller caller;
+    private final MemoryFirst memory;
+
+    ResultResource(
+            BoxAccess boxes,
+            ResultService results,
+            CacheableResponses responses,
+            PrimaryFirstReads reads,
+            MissingResultProblems missing,
+            TableDownloads downloads,
+            TitleLookup titles,
+            CurrentCaller caller,
+            MemoryFirst memory) {
+        this.memory = memory;
+        this.boxes = boxes;
+        this.results = results;
+        this.responses = responses;
+        this.reads = reads;
+        this.missing = missing;
+        this.downloads = downloads;
+        this.titles = titles;
+        this.caller = caller;
+    }
+
+    @GET
+    @Operation(
+            operationId = "result",
+            summary = "The certified result",
+            description =
+                    "Counted again from every ballot after the close. With explain=true it includes each step of the arithmetic: as a sentence,"
+                            + " and as a code with its numbers, for clients in other languages.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The result",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = ResultView.class)))
+    @APIResponse(responseCode = "304", description = "Unchanged: If-None-Match has its ETag")
+    public CompletionStage<Response> result(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("explain") @DefaultValue("false") boolean explain,
+            @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
+        return memory.answer(() -> find(proposalId, explain, known));
+    }
+
+    private Response find(UUID proposalId, boolean explain, @Nullable String known) {
+        Optional<Box> box = boxes.find(proposalId, caller.userId());
+        if (box.isEmpty()) {
+            return CacheableResponses.noProposal();
+        }
+        return results.find(proposalId, explain)
+                .map(result -> responses.of(box.get(), result, known))
+                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+    }
+
+    @GET
+    @Path("/export")
+    @RunOnVirtualThread
+    @Operation(
+            operationId = "exportResult",
+            summary = "The certified result as a table, for spreadsheets",
+            description =
+                    "One row for each option. The SHA-256 of the file follows it in the trailer Repr-Digest.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The file",
+            content = {
+                @Content(mediaType = "text/csv", schema = @Schema(type = SchemaType.STRING)),
+                @Content(
+                        mediaType =
+                                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+                        schema = @Schema(type = SchemaType.STRING, format = "binary"))
+            })
+    @APIResponse(responseCode = "400", description = "malformed-request: format")
+    public Response export(
+            @PathParam("id") UUID proposalId,
+            @QueryParam("format")
+                    @Parameter(
+                            schema =
+                                    @Schema(
+                                            type = SchemaType.STRING,
+                                            enumeration = {"csv", "xlsx"},
+                                            defaultValue = "csv"))
+                    @Nullable String format) {
+        TableFormat wanted = TableFormat.of(format);
+        Optional<Box> box = boxes.find(proposalId, caller.userId());
+        if (box.isEmpty()) {
+            return CacheableResponses.noProposal();
+        }
+        return reads.read(connection -> ResultRows.find(connection, proposalId))
+                .map(result -> file(box.get(), result, wanted))
+                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+    }
+
+    private Response file(Box box, StoredResult result, TableFormat format) {
+        String title = titles.of(box.proposalId());
+        WeightScale scale =
+                reads.read(connection -> ElectorateRows.scale(connection, box.proposalId()));
+        return downloads.file(
+                new DownloadName("result", box.proposalId().toString(), title),
+                format,
+                new ResultTable(result, box, title, scale));
+    }
+}

@@ -1,0 +1,65 @@
+package com.rechain.dao.voting.counting.result;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The SQL of the result table. */
+public final class ResultRows {
+    private static final String INSERT =
+            """
+            INSERT INTO result (proposal_id, round, outcome, document, result_hash, certified_at)
+            VALUES (?, 1, ?, ?, ?, ?)\
+            """;
+    private static final String FIND =
+            """
+            SELECT proposal_id, outcome, document, result_hash, certified_at FROM result
+            WHERE proposal_id = ? ORDER BY round DESC LIMIT 1\
+            """;
+    // After the end, only closers lock the electorate's row. So this lock keeps two instances from
+    // closing the same vote, and does not block late ballots.
+    private static final String CLAIM =
+            "SELECT proposal_id FROM electorate WHERE proposal_id = ? FOR UPDATE SKIP LOCKED";
+
+    private ResultRows() {}
+
+    /** Claims the result for this transaction; returns false if another one is certifying it. */
+    public static boolean claim(Connection connection, UUID proposalId) throws SQLException {
+        try (PreparedStatement claim = connection.prepareStatement(CLAIM)) {
+            Columns.set(claim, 1, proposalId);
+            return !Columns.ids(claim).isEmpty();
+        }
+    }
+
+    public static void insert(Connection connection, StoredResult result) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+            Columns.set(insert, 1, result.proposalId());
+            insert.setString(2, result.outcome());
+            insert.setString(3, result.document());
+            insert.setString(4, result.resultHash());
+            Columns.set(insert, 5, result.certifiedAt());
+            insert.executeUpdate();
+        }
+    }
+
+    public static Optional<StoredResult> find(Connection connection, UUID proposalId) throws SQLException {
+        try (PreparedStatement select = connection.prepareStatement(FIND)) {
+            Columns.set(select, 1, proposalId);
+            try (ResultSet row = select.executeQuery()) {
+                return row.next()
+                        ? Optional.of(
+                                new StoredResult(
+                                        Columns.id(row, 1),
+                                        row.getString(2),
+                                        row.getString(3),
+                                        row.getString(4),
+                                        Columns.instant(row, 5)))
+                        : Optional.empty();
+            }
+        }
+    }
+}

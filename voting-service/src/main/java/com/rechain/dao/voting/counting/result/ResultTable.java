@@ -1,0 +1,84 @@
+package com.rechain.dao.voting.counting.result;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.http.export.TableContent;
+import com.rechain.dao.platform.http.export.TableWriter;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.voting.box.Box;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A certified result as a table with one row for each option. The columns about the whole vote have
+ * the same value in every row, so that the tables of several votes can be put together.
+ */
+record ResultTable(StoredResult result, Box box, @Nullable String title, WeightScale scale)
+        implements TableContent {
+
+    @Override
+    public void writeTo(TableWriter table) throws IOException {
+        JsonNode document = StrictJson.parse(result.document()).orElseThrow();
+        Set<Integer> winners = new HashSet<>();
+        document.path("winners").forEach(winner -> winners.add(winner.intValue()));
+        table.row(
+                "option",
+                "label",
+                "score",
+                "exactScore",
+                "won",
+                "outcome",
+                "ballots",
+                "castWeight",
+                "eligibleVoters",
+                "eligibleWeight",
+                "endsAt",
+                "certifiedAt",
+                "proposalId",
+                "resultHash",
+                "title",
+                "unit");
+        WeightScale ofScores = box.scoreScale(scale);
+        for (JsonNode score : document.path("scores")) {
+            int option = score.path("choice").intValue();
+            table.row(
+                    option,
+                    score.path("label").asText(),
+                    document.has("sealed")
+                            ? null
+                            : ofScores.amount(new BigDecimal(score.path("score").asText())),
+                    exact(score.path("exact").asText(), ofScores),
+                    winners.contains(option) ? "yes" : "no",
+                    result.outcome(),
+                    whole(document, "/cast/ballots"),
+                    scale.amount(whole(document, "/cast/weight")),
+                    whole(document, "/eligible/voters"),
+                    scale.amount(whole(document, "/eligible/weight")),
+                    Instant.parse(document.path("endsAt").asText()),
+                    result.certifiedAt(),
+                    result.proposalId(),
+                    result.resultHash(),
+                    title,
+                    scale.unit());
+        }
+    }
+
+    private static String exact(String fraction, WeightScale scale) {
+        if (fraction.isEmpty() || scale.decimals() == 0) {
+            return fraction;
+        }
+        int bar = fraction.indexOf('/');
+        return bar < 0
+                ? scale.amount(new BigDecimal(fraction)).toPlainString()
+                : fraction + "0".repeat(scale.decimals());
+    }
+
+    private static BigInteger whole(JsonNode document, String path) {
+        return new BigInteger(document.at(path).asText());
+    }
+}

@@ -1,0 +1,118 @@
+package com.rechain.dao.voting.counting.result;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.export.DownloadName;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.BufferedWriter;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The HTTP route to a closed vote as a file that {@code ./dao tally} counts. */
+@Path("/api/v1/proposals/{id}/ballots/export/vote-file")
+@Tag(name = "votes")
+@RunOnVirtualThread
+public class VoteFileResource {
+    private final BoxAccess boxes;
+    private final PrimaryFirstReads reads;
+    private final VoteFiles files;
+    private final MissingResultProblems missing;
+    private final TitleLookup titles;
+    private final CurrentCaller caller;
+
+    VoteFileResource(
+            BoxAccess boxes,
+            PrimaryFirstReads reads,
+            VoteFiles files,
+            MissingResultProblems missing,
+            TitleLookup titles,
+            CurrentCaller caller) {
+        this.boxes = boxes;
+        this.reads = reads;
+        this.files = files;
+        this.missing = missing;
+        this.titles = titles;
+        this.caller = caller;
+    }
+
+    @GET
+    @Operation(
+            operationId = "exportVoteFile",
+            summary = "A closed vote as a vote file",
+            description =
+                    "The options, the rules, the size of the electorate and the counted ballots, without voters and reasons."
+                            + " `./dao tally` counts it to the certified result. docs/formats/vote-file.md describes it.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The file",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(type = SchemaType.OBJECT)))
+    @APIResponse(
+            responseCode = "404",
+            description =
+                    "not-found: no such proposal, or you may not see it; result-not-ready, with endsAt; no-result: the vote was"
+                            + " canceled")
+    @APIResponse(responseCode = "409", description = "secret-vote: no ballot can be read")
+    @APIResponse(
+            responseCode = "423",
+            description = "result-sealed: hidden until voting closes, and not certified yet")
+    public Response voteFile(@PathParam("id") UUID proposalId) {
+        Optional<Box> box = boxes.find(proposalId, caller.userId());
+        if (box.isEmpty()) {
+            return CacheableResponses.noProposal();
+        }
+        if (box.get().rules().isSecret()) {
+            return ProblemResponses.of(
+                    VotingProblem.SECRET_VOTE.with(
+                            "No ballot of a secret vote can be read. Its archive proves the totals."));
+        }
+        Versioned<Optional<StoredResult>> result =
+                reads.read(0, connection -> ResultRows.find(connection, proposalId));
+        return result.value()
+                .map(certified -> download(box.get(), certified, result.version()))
+                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+    }
+
+    private Response download(Box box, StoredResult result, long fresh) {
+        StreamingOutput body =
+                output -> {
+                    Writer text = new BufferedWriter(new OutputStreamWriter(output, UTF_8));
+                    files.write(box, result, fresh, text);
+                    text.flush();
+                };
+        DownloadName name =
+                new DownloadName("vote", box.proposalId().toString(), titles.of(box.proposalId()));
+        return Response.ok(body)
+                .type(MediaType.APPLICATION_JSON)
+                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CONTENT_DISPOSITION, name.disposition("json"))
+                .build();
+    }
+}

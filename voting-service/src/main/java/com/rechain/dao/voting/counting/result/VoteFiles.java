@@ -1,0 +1,114 @@
+package com.rechain.dao.voting.counting.result;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.voting.box.Box;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.io.Writer;
+import java.math.BigInteger;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Writes a certified vote as a vote file ({@code docs/formats/vote-file.md}). It reads the ballots
+ * in pages with a query each, so that a slow client does not keep a connection to the database.
+ */
+@ApplicationScoped
+class VoteFiles {
+    static final int PAGE = 2_000;
+
+    // A delegate whose weight was all taken back has a ballot that does not count.
+    private static final String READ =
+            """
+            SELECT voter_id, choice, weight FROM ballot FORCE INDEX (PRIMARY)
+            WHERE proposal_id = ? AND voter_id > ? AND weight > 0 ORDER BY voter_id LIMIT ?\
+            """;
+
+    private final ReplicaReads reads;
+
+    VoteFiles(ReplicaReads reads) {
+        this.reads = reads;
+    }
+
+    private record Ballot(UUID voterId, String choice, BigInteger weight) {}
+
+    /**
+     * Writes the file. It stays incomplete if the ballots do not add up to the result.
+     *
+     * @param fresh an instant at which the result was certified already
+     */
+    void write(Box box, StoredResult stored, long fresh, Writer out) throws IOException {
+        JsonNode result = StrictJson.parse(stored.document()).orElseThrow();
+        ArrayNode choices = JsonNodeFactory.instance.arrayNode();
+        box.choices().forEach(choices::add);
+        out.write(
+                "{\"choices\":%s,\n\"rules\":%s,\n\"eligible\":%s,\n\"ballots\":["
+                        .formatted(choices, box.rules().canonical(), result.path("eligible")));
+        Count written = writeBallots(box.proposalId(), fresh, out);
+        Count cast =
+                new Count(
+                        new BigInteger(result.at("/cast/weight").asText()),
+                        result.at("/cast/ballots").asLong());
+        if (!written.equals(cast)) {
+            throw new IllegalStateException(
+                    "The ballots of %s are %s, but its result has %s"
+                            .formatted(box.proposalId(), written, cast));
+        }
+        out.write("\n]}\n");
+    }
+
+    private Count writeBallots(UUID proposalId, long fresh, Writer out) throws IOException {
+        Count written = Count.ZERO;
+        String separator = "\n";
+        List<Ballot> page = page(proposalId, Ids.BEFORE_ALL, fresh);
+        while (!page.isEmpty()) {
+            Map<String, Integer> equal = new TreeMap<>();
+            for (Ballot ballot : page) {
+                String fields = ballot.choice() + ",\"weight\":\"" + ballot.weight() + '"';
+                equal.merge(fields, 1, Integer::sum);
+                written = written.plus(Count.ofOne(ballot.weight()));
+            }
+            for (Map.Entry<String, Integer> one : equal.entrySet()) {
+                out.write(
+                        separator
+                                + "{\"choice\":"
+                                + one.getKey()
+                                + ",\"count\":"
+                                + one.getValue()
+                                + "}");
+                separator = ",\n";
+            }
+            page =
+                    page.size() < PAGE
+                            ? List.of()
+                            : page(proposalId, page.getLast().voterId(), fresh);
+        }
+        return written;
+    }
+
+    private List<Ballot> page(UUID proposalId, UUID after, long fresh) {
+        return reads.read(
+                        fresh,
+                        connection ->
+                                Sql.of(READ)
+                                        .with(proposalId, after, PAGE)
+                                        .list(connection, VoteFiles::ballot))
+                .value();
+    }
+
+    private static Ballot ballot(ResultSet row) throws SQLException {
+        return new Ballot(Columns.id(row, 1), row.getString(2), Columns.number(row, 3));
+    }
+}

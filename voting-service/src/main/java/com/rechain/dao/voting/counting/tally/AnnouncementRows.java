@@ -1,0 +1,112 @@
+package com.rechain.dao.voting.counting.tally;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.json.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The SQL that makes sure that only one instance announces a tally. */
+final class AnnouncementRows {
+    private static final String PREPARE =
+            "INSERT INTO tally_announcement (proposal_id, announced_at, fingerprint) VALUES ";
+    private static final String IF_MISSING = " ON DUPLICATE KEY UPDATE announced_at = announced_at";
+    private static final String CLAIM =
+            """
+            UPDATE tally_announcement SET announced_at = ?, fingerprint = ?
+            WHERE proposal_id = ? AND announced_at <= ? AND fingerprint <> ?\
+            """;
+
+    // The counters and the last announced fingerprint of many proposals.
+    private static final String STANDING =
+            """
+            SELECT c.proposal_id, c.choice, SUM(c.weight), SUM(c.ballots), MIN(a.fingerprint)
+            FROM tally_counter c LEFT JOIN tally_announcement a ON a.proposal_id = c.proposal_id
+            WHERE c.proposal_id IN %s GROUP BY c.proposal_id, c.choice\
+            """;
+    private static final byte[] NOTHING = new byte[32];
+
+    private AnnouncementRows() {}
+
+    /** Locks the rows of these proposals in their order, and adds the missing ones. */
+    static void lock(Connection connection, List<UUID> proposalIds) throws SQLException {
+        Sql.of(PREPARE)
+                .rows(proposalIds, id -> Sql.row(id, Instant.EPOCH, NOTHING))
+                .add(IF_MISSING)
+                .update(connection);
+    }
+
+    /**
+     * Claims the announcement of a tally whose row is locked. It changes no row if these counters
+     * were announced already, or the last announcement is too recent.
+     */
+    static Sql claiming(
+            UUID proposalId, Map<String, Count> counters, Instant now, Instant lastBefore) {
+        byte[] fingerprint = fingerprint(counters);
+        return Sql.of(CLAIM).with(now, fingerprint, proposalId, lastBefore, fingerprint);
+    }
+
+    /** A hash of a tally's counters, which does not depend on their order. */
+    private static byte[] fingerprint(Map<String, Count> counters) {
+        return Sha256.of(new TreeMap<>(counters).toString().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /**
+     * The proposals whose counters differ from the last announcement, found with one statement.
+     * Proposals without counted ballots are left out.
+     */
+    static List<UUID> unannounced(Connection connection, List<UUID> proposalIds)
+            throws SQLException {
+        try (PreparedStatement select =
+                connection.prepareStatement(STANDING.formatted(Sql.marks(proposalIds.size())))) {
+            for (int i = 0; i < proposalIds.size(); i++) {
+                Columns.set(select, i + 1, proposalIds.get(i));
+            }
+            return standings(select).entrySet().stream()
+                    .filter(one -> one.getValue().isUnannounced())
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
+
+    private static Map<UUID, Standing> standings(PreparedStatement select) throws SQLException {
+        Map<UUID, Standing> standings = new HashMap<>();
+        try (ResultSet row = select.executeQuery()) {
+            while (row.next()) {
+                byte[] announced = row.getBytes(5);
+                Count count = new Count(Columns.number(row, 3), row.getLong(4));
+                standings
+                        .computeIfAbsent(
+                                Columns.id(row, 1), _ -> new Standing(new HashMap<>(), announced))
+                        .add(row.getString(2), count);
+            }
+        }
+        return standings;
+    }
+
+    /** A proposal's counters without zeros, and the fingerprint that was announced last. */
+    @SuppressWarnings("ArrayRecordComponent") // compared by content, below
+    private record Standing(Map<String, Count> counters, byte @Nullable [] announced) {
+        void add(String choice, Count count) {
+            if (!count.isZero()) {
+                counters.put(choice, count);
+            }
+        }
+
+        boolean isUnannounced() {
+            return !counters.isEmpty() && !Arrays.equals(fingerprint(counters), announced);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package com.rechain.dao.voting.counting.tally;
+
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.HiddenTallyCheck;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the running tally of a vote over HTTP. */
+@Path("/api/v1/proposals/{id}/tally")
+@Tag(name = "votes")
+@RunOnVirtualThread
+public class TallyResource {
+    private final BoxAccess access;
+    private final HiddenTallyCheck sealCheck;
+    private final TallyService tallies;
+    private final CacheableResponses responses;
+    private final CurrentCaller caller;
+
+    TallyResource(
+            BoxAccess access,
+            HiddenTallyCheck sealCheck,
+            TallyService tallies,
+            CacheableResponses responses,
+            CurrentCaller caller) {
+        this.access = access;
+        this.sealCheck = sealCheck;
+        this.tallies = tallies;
+        this.responses = responses;
+        this.caller = caller;
+    }
+
+    @GET
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "tally",
+            summary = "How the vote stands",
+            description =
+                    "Exact numbers; the ETag changes with them. The certified result follows after the close. A canceled vote has no result:"
+                            + " its tally stays as it was, and is shown even if the rules hid it.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The tally",
+            content = @Content(schema = @Schema(implementation = TallyView.class)))
+    @APIResponse(responseCode = "304", description = "Unchanged: If-None-Match has its ETag")
+    @APIResponse(
+            responseCode = "404",
+            description = "not-found: no such proposal, or you may not see it")
+    @APIResponse(responseCode = "423", description = "result-sealed: hidden until voting closes")
+    public Response tally(
+            @PathParam("id") UUID proposalId,
+            @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
+        Optional<Box> box = access.find(proposalId, caller.userId());
+        if (box.isEmpty()) {
+            return CacheableResponses.noProposal();
+        }
+        return sealCheck
+                .refusal(box.get(), "tally")
+                .map(ProblemResponses::of)
+                .orElseGet(() -> responses.of(box.get(), tallies.tally(box.get()), known));
+    }
+}

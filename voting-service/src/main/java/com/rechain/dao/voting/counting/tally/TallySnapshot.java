@@ -1,0 +1,62 @@
+package com.rechain.dao.voting.counting.tally;
+
+import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligibility;
+import com.rechain.dao.tally.rules.SecretLimits;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.ballot.TallyRows;
+import com.rechain.dao.voting.box.electorate.store.EligibleRows;
+import com.rechain.dao.voting.secret.election.SecretElection;
+import com.rechain.dao.voting.secret.election.SecretElectionRows;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data that a running tally is shown from, read over one connection.
+ *
+ * @param totals those of a secret vote, once they are decrypted
+ */
+record TallySnapshot(
+        BoxStatus row, Tally tally, Eligibility eligible, @Nullable List<BigInteger> totals) {
+
+    Decision decide(Box box) {
+        if (!box.rules().isSecret()) {
+            return box.decide(tally, eligible);
+        }
+        int answers = (int) SecretLimits.answers(box.rules(), box.choices().size());
+        return box.decideSecret(
+                totals == null ? Collections.nCopies(answers, BigInteger.ZERO) : totals,
+                tally.total(),
+                eligible);
+    }
+
+    /** Empty if the database of {@code connection} lacks the box. */
+    static Optional<TallySnapshot> find(Connection connection, Box box) throws SQLException {
+        Optional<BoxStatus> row = BoxRows.status(connection, box.proposalId());
+        return row.isEmpty() ? Optional.empty() : Optional.of(read(connection, box, row.get()));
+    }
+
+    private static TallySnapshot read(Connection connection, Box box, BoxStatus row)
+            throws SQLException {
+        // The ballots first: a represented voter who votes between the two reads must not count
+        // twice.
+        Tally tally = TallyRows.running(connection, box);
+        return new TallySnapshot(
+                row,
+                tally,
+                EligibleRows.find(connection, box),
+                box.rules().isSecret()
+                        ? SecretElectionRows.find(connection, box.proposalId())
+                                .map(SecretElection::totals)
+                                .orElse(null)
+                        : null);
+    }
+}

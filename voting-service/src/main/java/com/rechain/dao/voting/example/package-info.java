@@ -1,8 +1,0 @@
-/**
- * Shows each voting system in the API's description, by a small vote that is counted when the
- * service is built.
- */
-@NullMarked
-package com.rechain.dao.voting.example;
-
-import org.jspecify.annotations.NullMarked;

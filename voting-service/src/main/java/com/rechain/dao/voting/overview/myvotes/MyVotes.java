@@ -1,0 +1,111 @@
+package com.rechain.dao.voting.overview.myvotes;
+
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.ChoiceText;
+import com.rechain.dao.voting.box.TitleLookup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the votes on which a person has voted, by the time of the first ballot, newest first. */
+@ApplicationScoped
+public class MyVotes {
+    private static final String CAST =
+            """
+            SELECT ballot.proposal_id, box.space_id, box.title, ballot.choice, ballot.cast_at,
+                box.state, box.outcome, box.starts_at, box.ends_at
+            FROM ballot STRAIGHT_JOIN box ON box.proposal_id = ballot.proposal_id
+            WHERE ballot.voter_id = ? AND ballot.cast_at <= ?
+                AND (ballot.cast_at < ? OR ballot.proposal_id < ?)
+            ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?\
+            """;
+    private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
+
+    private final ReplicaReads reads;
+    private final Boxes boxes;
+    private final TitleLookup titles;
+    private final Clock clock;
+
+    MyVotes(ReplicaReads reads, Boxes boxes, TitleLookup titles, Clock clock) {
+        this.reads = reads;
+        this.boxes = boxes;
+        this.titles = titles;
+        this.clock = clock;
+    }
+
+    /** A ballot and the state of its vote. */
+    private record Cast(
+            BoxStatus box,
+            UUID spaceId,
+            @Nullable String title,
+            String choice,
+            Instant firstCastAt) {
+
+        UUID proposalId() {
+            return box.proposalId();
+        }
+    }
+
+    Page<MyVote> of(UUID voterId, int limit, @Nullable String cursor) {
+        Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
+        Instant castAt = after == null ? END_OF_TIME : after.instant(0);
+        UUID proposalId = after == null ? Ids.AFTER_ALL : after.uuid(1);
+        List<Cast> rows =
+                reads.read(connection ->
+                        Sql.of(CAST)
+                                .with(voterId, castAt, castAt, proposalId, limit + 1)
+                                .list(connection, MyVotes::cast));
+        Page<Cast> page =
+                Page.of(rows, limit, last -> Cursor.encode(last.firstCastAt(), last.proposalId()));
+        Map<UUID, String> missing =
+                titles.find(
+                        page.items().stream()
+                                .filter(cast -> cast.title() == null)
+                                .map(Cast::proposalId)
+                                .toList());
+        Instant now = clock.instant();
+        return page.map(cast -> view(cast, missing.get(cast.proposalId()), now));
+    }
+
+    private MyVote view(Cast cast, @Nullable String found, Instant now) {
+        return new MyVote(
+                cast.proposalId(),
+                cast.spaceId(),
+                cast.title() == null ? found : cast.title(),
+                cast.choice(),
+                boxes.find(cast.proposalId())
+                        .map(box -> ChoiceText.of(box, cast.choice()))
+                        .orElse(cast.choice()),
+                cast.firstCastAt(),
+                cast.box().nameAt(now),
+                cast.box().endsAt());
+    }
+
+    private static Cast cast(ResultSet row) throws SQLException {
+        return new Cast(
+                new BoxStatus(
+                        Columns.id(row, 1),
+                        BoxState.valueOf(row.getString(6)),
+                        row.getString(7),
+                        Columns.instant(row, 8),
+                        Columns.instant(row, 9)),
+                Columns.id(row, 2),
+                row.getString(3),
+                row.getString(4),
+                Columns.instant(row, 5));
+    }
+}

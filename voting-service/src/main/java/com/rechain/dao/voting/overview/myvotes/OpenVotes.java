@@ -1,0 +1,111 @@
+package com.rechain.dao.voting.overview.myvotes;
+
+import com.rechain.dao.platform.cache.CacheRegistry;
+import com.rechain.dao.platform.cache.TieredCache;
+import com.rechain.dao.platform.cache.spec.CacheSpec;
+import com.rechain.dao.platform.domain.member.MemberChanges;
+import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
+import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeOutcome;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
+import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.time.Clock;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a person's open votes without a ballot, and admits the person to those of an accepted
+ * invitation.
+ */
+@Startup
+@ApplicationScoped
+class OpenVotes {
+    private static final long MAX_BYTES = 8L << 20;
+    private static final int BYTES_OF_A_SPACE = 40;
+
+    private final TieredCache<UUID, List<UUID>> votedIn;
+    private final MemberChanges changes;
+    private final InviteeService invitees;
+    private final ReplicaReads reads;
+    private final Clock clock;
+
+    OpenVotes(
+            CacheRegistry caches,
+            MemberChanges changes,
+            InviteeService invitees,
+            ReplicaReads reads,
+            Clock clock) {
+        this.changes = changes;
+        this.invitees = invitees;
+        this.reads = reads;
+        this.clock = clock;
+        // It only adds spaces that the person has left, so it changes with the memberships.
+        votedIn =
+                caches.create(
+                        CacheSpec.<UUID, List<UUID>>named("voter-spaces")
+                                .keyedBy("a user's id", UUID::fromString)
+                                .holding(
+                                        "the spaces in which the user has had a vote",
+                                        spaces -> BYTES_OF_A_SPACE * spaces.size())
+                                .living(AnnouncementLease.LONGEST_KEPT)
+                                .upTo(MAX_BYTES)
+                                .taggedBy(MemberChanges::tags)
+                                .loadedBy((id, required) ->
+                                        reads.read(
+                                                required,
+                                                connection ->
+                                                        Optional.of(
+                                                                VoterSpaces.of(connection, id))))
+                                .oldWithoutPrimary()
+                                .build());
+    }
+
+    /** See {@link OpenVoteRows#pending}. Includes spaces that the person has left. */
+    List<OpenVote> pending(
+            UUID voterId, List<JoinedSpace> joined, @Nullable String cursor, int limit) {
+        OpenVoteRows.Position after = OpenVoteRows.Position.after(cursor, clock.instant());
+        Set<UUID> spaceIds = withFormer(voterId, joined);
+        return admitted(
+                voterId,
+                joined,
+                connection -> OpenVoteRows.pending(connection, voterId, spaceIds, after, limit));
+    }
+
+    /** See {@link OpenVoteRows#all}. */
+    List<OpenVote> all(UUID voterId, List<JoinedSpace> joined, Set<UUID> spaceIds, int limit) {
+        OpenVoteRows.Position first = OpenVoteRows.Position.after(null, clock.instant());
+        return admitted(
+                voterId,
+                joined,
+                connection -> OpenVoteRows.all(connection, voterId, spaceIds, first, limit));
+    }
+
+    /** The ids of these spaces, and of all in which the person has had a vote. */
+    Set<UUID> withFormer(UUID voterId, List<JoinedSpace> joined) {
+        Set<UUID> spaceIds =
+                new HashSet<>(
+                        changes.areKnown() && !joined.isEmpty()
+                                ? votedIn.get(voterId).orElseThrow()
+                                : reads.read(connection -> VoterSpaces.of(connection, voterId)));
+        joined.forEach(space -> spaceIds.add(space.spaceId()));
+        return spaceIds;
+    }
+
+    private List<OpenVote> admitted(
+            UUID voterId, List<JoinedSpace> joined, SqlFunction<Connection, List<OpenVote>> query) {
+        List<OpenVote> votes = reads.read(query);
+        return votes.stream().anyMatch(vote -> vote.mayAdmit(joined))
+                        && invitees.admit(voterId, joined) == InviteeOutcome.INVITED
+                ? reads.read(ReplicaReads.NEWEST, query).value()
+                : votes;
+    }
+}

@@ -1,0 +1,75 @@
+package com.rechain.dao.voting.overview.myvotes;
+
+import com.rechain.dao.platform.domain.member.Memberships;
+import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the open votes that await a person's ballot, the one that ends first at the beginning. */
+@ApplicationScoped
+public class PendingVotes {
+    private final OpenVotes open;
+    private final Memberships members;
+    private final BoxAccess access;
+    private final TitleLookup titles;
+
+    PendingVotes(OpenVotes open, Memberships members, BoxAccess access, TitleLookup titles) {
+        this.open = open;
+        this.members = members;
+        this.access = access;
+        this.titles = titles;
+    }
+
+    /** A page of the list; it can have fewer votes than {@code limit} although more follow. */
+    Page<PendingVote> of(UUID voterId, int limit, @Nullable String cursor) {
+        List<JoinedSpace> joined = members.spacesOf(voterId).orElse(List.of());
+        return page(voterId, joined, open.pending(voterId, joined, cursor, limit + 1), limit);
+    }
+
+    /** The page of votes that were read in their order, with at least one more if there is one. */
+    Page<PendingVote> page(
+            UUID voterId, List<JoinedSpace> joined, List<OpenVote> votes, int limit) {
+        Page<OpenVote> page =
+                Page.of(
+                        votes,
+                        limit,
+                        last ->
+                                Cursor.encode(
+                                        last.vote().endsAt(),
+                                        last.vote().spaceId(),
+                                        last.vote().proposalId()));
+        Map<UUID, Boolean> isOpen = new HashMap<>();
+        joined.forEach(space -> isOpen.put(space.spaceId(), true));
+        List<PendingVote> visible =
+                page.items().stream()
+                        .filter(OpenVote::canVote)
+                        .map(OpenVote::vote)
+                        .filter(vote ->
+                                isOpen.computeIfAbsent(
+                                        vote.spaceId(), space -> access.isOpenTo(space, voterId)))
+                        .toList();
+        return new Page<>(titled(visible), page.nextCursor());
+    }
+
+    private List<PendingVote> titled(List<PendingVote> votes) {
+        Map<UUID, String> missing =
+                titles.find(
+                        votes.stream()
+                                .filter(vote -> vote.title() == null)
+                                .map(PendingVote::proposalId)
+                                .toList());
+        return votes.stream()
+                .map(vote ->
+                        vote.title() == null ? vote.titled(missing.get(vote.proposalId())) : vote)
+                .toList();
+    }
+}

@@ -1,0 +1,81 @@
+package com.rechain.dao.voting.overview.myvotes;
+
+import com.rechain.dao.platform.domain.member.Memberships;
+import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.http.paging.PageLimit;
+import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
+import com.rechain.dao.voting.overview.summary.VoteSummaries;
+import com.rechain.dao.voting.overview.summary.VoteSummary;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Puts the lists of a person's votes together: one statement reads the open ones, one those with a
+ * ballot.
+ */
+@ApplicationScoped
+class VoteOverviews {
+    private static final int MAX_OPEN = 60;
+
+    private final Memberships members;
+    private final OpenVotes open;
+    private final PendingVotes pending;
+    private final MyVotes voted;
+    private final IneligibleVotes ineligible;
+    private final VoteSummaries summaries;
+
+    VoteOverviews(
+            Memberships members,
+            OpenVotes open,
+            PendingVotes pending,
+            MyVotes voted,
+            IneligibleVotes ineligible,
+            VoteSummaries summaries) {
+        this.members = members;
+        this.open = open;
+        this.pending = pending;
+        this.voted = voted;
+        this.ineligible = ineligible;
+        this.summaries = summaries;
+    }
+
+    VoteOverview of(UUID userId) {
+        Optional<List<JoinedSpace>> spaces = members.spacesOf(userId);
+        List<JoinedSpace> joined = spaces.orElse(List.of());
+        List<OpenVote> all = open.all(userId, joined, open.withFormer(userId, joined), MAX_OPEN);
+        List<OpenVote> votable = all.stream().filter(OpenVote::canVote).toList();
+        // Many votes without a right to vote can crowd out the others. Each list is then read by
+        // itself.
+        boolean isCrowded = all.size() == MAX_OPEN && votable.size() <= PageLimit.DEFAULT;
+        Page<PendingVote> waiting =
+                pending.page(
+                        userId,
+                        joined,
+                        isCrowded
+                                ? open.pending(userId, joined, null, PageLimit.DEFAULT + 1)
+                                : votable,
+                        PageLimit.DEFAULT);
+        List<IneligibleVote> others =
+                isCrowded ? ineligible.of(userId, joined) : IneligibleVotes.among(all, joined);
+        List<MyVote> cast = voted.of(userId, PageLimit.DEFAULT, null).items();
+        return new VoteOverview(
+                waiting,
+                cast,
+                spaces.isPresent() ? others : null,
+                summaries(userId, waiting.items(), cast));
+    }
+
+    private List<VoteSummary> summaries(UUID userId, List<PendingVote> waiting, List<MyVote> cast) {
+        List<UUID> withBallot = cast.stream().map(MyVote::proposalId).toList();
+        List<UUID> ids =
+                Stream.concat(waiting.stream().map(PendingVote::proposalId), withBallot.stream())
+                        .distinct()
+                        .toList();
+        return summaries.of(ids, userId, Set.copyOf(withBallot));
+    }
+}

@@ -1,0 +1,91 @@
+package com.rechain.dao.voting.overview.myvotes;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.jboss.logging.Logger;
+
+/**
+ * Stores in which spaces a person has had a vote. Every electorate is added once its vote is open,
+ * also one that an older release has frozen. Several instances may add the same one.
+ */
+@ApplicationScoped
+public class VoterSpaces {
+    private static final Logger LOG = Logger.getLogger(VoterSpaces.class);
+    private static final int CHUNK = 1_000;
+    private static final String OPEN_AND_NEW =
+            "SELECT proposal_id, space_id FROM box WHERE state = 'OPEN' AND voters_listed = FALSE LIMIT 100";
+    private static final String VOTERS =
+            """
+            SELECT voter_id FROM electorate_entry
+            WHERE proposal_id = ? AND voter_id > ? ORDER BY voter_id LIMIT ?\
+            """;
+    private static final String ANY_NEW =
+            "SELECT 1 FROM box WHERE state = 'OPEN' AND voters_listed = FALSE";
+    private static final String DONE = "UPDATE box SET voters_listed = TRUE WHERE proposal_id = ?";
+    private static final String FIND = "SELECT space_id FROM voter_space WHERE voter_id = ?";
+
+    private final Primary primary;
+
+    VoterSpaces(Primary primary) {
+        this.primary = primary;
+    }
+
+    private record Vote(UUID proposalId, UUID spaceId) {}
+
+    /** Finds a row if {@link #addNew} has work. */
+    static Sql anyNew() {
+        return Sql.of(ANY_NEW);
+    }
+
+    /** Adds the voters of votes that have opened. */
+    public void addNew() {
+        List<Vote> votes =
+                primary.call(connection ->
+                        Sql.of(OPEN_AND_NEW)
+                                .list(
+                                        connection,
+                                        row -> new Vote(Columns.id(row, 1), Columns.id(row, 2))));
+        for (Vote vote : votes) {
+            try {
+                add(vote);
+            } catch (IllegalStateException e) {
+                LOG.warnf(
+                        "Failed to add the voters of proposal %s to its space; will retry: %s",
+                        vote.proposalId(), e.toString());
+            }
+        }
+    }
+
+    /** The spaces in which the person has had a vote. */
+    static List<UUID> of(Connection connection, UUID voterId) throws SQLException {
+        return Sql.of(FIND).with(voterId).list(connection, row -> Columns.id(row, 1));
+    }
+
+    private void add(Vote vote) {
+        List<UUID> voters = voters(vote, Ids.BEFORE_ALL);
+        while (!voters.isEmpty()) {
+            add(vote.spaceId(), voters);
+            voters = voters.size() < CHUNK ? List.of() : voters(vote, voters.getLast());
+        }
+        primary.call(connection -> Sql.of(DONE).with(vote.proposalId()).update(connection));
+    }
+
+    private List<UUID> voters(Vote vote, UUID after) {
+        return primary.call(connection ->
+                Sql.of(VOTERS)
+                        .with(vote.proposalId(), after, CHUNK)
+                        .list(connection, row -> Columns.id(row, 1)));
+    }
+
+    private void add(UUID spaceId, List<UUID> voters) {
+        primary.call(connection -> VoterSpaceRows.add(connection, spaceId, voters));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package com.rechain.dao.voting.overview;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package com.rechain.dao.voting.overview.stream;
+
+import com.rechain.dao.platform.domain.member.Memberships;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CallerCheck;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Passes events on to the viewers of a vote who may see it now, by the rules of {@code /tally}. In
+ * a private space each of them is checked: their token may have expired, their session may have
+ * ended, and they may have left the space. Their stream ends then, and the next request tells them
+ * why.
+ */
+@ApplicationScoped
+public class EventDelivery {
+    /**
+     * How many viewers are checked at once, so that other calls to user-service are not held up.
+     */
+    private static final int CHECKS = 4;
+
+    private static final Duration SOON = Duration.ofSeconds(1);
+
+    private final BoxAccess access;
+    private final Memberships members;
+    private final CallerCheck callers;
+
+    EventDelivery(BoxAccess access, Memberships members, CallerCheck callers) {
+        this.members = members;
+        this.access = access;
+        this.callers = callers;
+    }
+
+    /**
+     * Returns when the event is on its way to all of them.
+     *
+     * @throws RuntimeException if some could not be checked; the event can be delivered again
+     */
+    void deliver(VoteFeed feed, TallyEvent event) {
+        UUID proposalId = feed.box().proposalId();
+        if (access.find(proposalId, Optional.empty()).isPresent()) {
+            feed.viewers().forEach(viewer -> viewer.offer(event));
+            return;
+        }
+        List<StreamSubscriber> unknown = new ArrayList<>();
+        for (StreamSubscriber viewer : feed.viewers()) {
+            if (userId(viewer)
+                    .filter(user -> members.isKnownMember(feed.box().spaceId(), user))
+                    .isPresent()) {
+                viewer.offer(event);
+            } else {
+                unknown.add(viewer);
+            }
+        }
+        if (!unknown.isEmpty()) {
+            checkAll(proposalId, unknown, event);
+        }
+    }
+
+    private void checkAll(UUID proposalId, List<StreamSubscriber> viewers, TallyEvent event) {
+        List<? extends Future<?>> checked;
+        // Closing the threads waits for all checks.
+        try (ExecutorService checks =
+                Executors.newFixedThreadPool(CHECKS, Thread.ofVirtual().factory())) {
+            checked =
+                    viewers.stream()
+                            .map(viewer -> checks.submit(() -> check(proposalId, viewer, event)))
+                            .toList();
+        }
+        for (Future<?> check : checked) {
+            if (check.state() == Future.State.FAILED) {
+                throw new IllegalStateException("A viewer was not checked", check.exceptionNow());
+            }
+        }
+    }
+
+    private void check(UUID proposalId, StreamSubscriber viewer, TallyEvent event) {
+        if (access.find(proposalId, userId(viewer)).isPresent()) {
+            viewer.offer(event);
+        } else {
+            viewer.end(SOON);
+        }
+    }
+
+    private Optional<UUID> userId(StreamSubscriber viewer) {
+        return viewer.caller().filter(callers::isSignedIn).map(Caller::userId);
+    }
+}

@@ -1,0 +1,207 @@
+package com.rechain.dao.voting.overview.stream;
+
+import com.rechain.dao.platform.cache.CacheRegistry;
+import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.VoteChanges;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/**
+ * Keeps the votes that are watched on this instance up to date. However many streams there are, one
+ * thread looks for work, and two read tallies.
+ */
+@ApplicationScoped
+public class LiveVotes {
+    private static final Logger LOG = Logger.getLogger(LiveVotes.class);
+    private static final long LOOK_EVERY_MILLIS = 100;
+    private static final int READ_TOGETHER = 50;
+
+    /** Each reader uses one database connection at a time. */
+    private static final int READERS = 2;
+
+    /** At a shutdown all clients get another time to come back, between these two. */
+    private static final long SOONEST_MILLIS = 500;
+
+    private static final long LATEST_MILLIS = 5_000;
+
+    private final Map<String, VoteFeed> feeds = new ConcurrentHashMap<>();
+    private final OpenStreams streams = new OpenStreams();
+    private final CacheRegistry caches;
+    private final TallyEvents events;
+    private final EventDelivery delivery;
+    private final StreamConfig config;
+    private final StreamMetrics metrics;
+    private final Activity activity;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("live-votes").factory());
+    private final ExecutorService readers =
+            Executors.newFixedThreadPool(
+                    READERS, Thread.ofVirtual().name("live-votes-", 0).factory());
+    private volatile boolean stopping;
+
+    LiveVotes(
+            CacheRegistry caches,
+            TallyEvents events,
+            EventDelivery delivery,
+            StreamConfig config,
+            StreamMetrics metrics,
+            Activity activity) {
+        this.caches = caches;
+        this.events = events;
+        this.delivery = delivery;
+        this.config = config;
+        this.metrics = metrics;
+        this.activity = activity;
+    }
+
+    void start(@Observes StartupEvent event) {
+        metrics.watch(streams);
+        caches.observe(this::changed);
+        every(LOOK_EVERY_MILLIS, this::look);
+        every(config.heartbeat().toMillis() / OpenStreams.PARTS, streams::beatNext);
+    }
+
+    /** Ends all streams, because the shutdown waits for running requests. */
+    void endStreams(@Observes @Priority(0) ShutdownDelayInitiatedEvent event) {
+        stopping = true;
+        streams.each(LiveVotes::sendAway);
+    }
+
+    void stop(@Observes ShutdownEvent event) {
+        timer.shutdownNow();
+        readers.shutdownNow();
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** The newest event of a vote. If it is not watched yet, it is read now. */
+    TallyEvent newest(Box box) {
+        return feeds.computeIfAbsent(key(box), _ -> feed(box)).newest(events::read);
+    }
+
+    /** Sends {@code viewer} all further events of a vote, until {@link #leave}. */
+    void join(Box box, StreamSubscriber viewer) {
+        streams.add(viewer);
+        feeds.compute(
+                key(box),
+                (_, known) -> {
+                    VoteFeed feed = known == null ? feed(box) : known;
+                    feed.add(viewer);
+                    return feed;
+                });
+        if (stopping) {
+            sendAway(viewer);
+        }
+    }
+
+    /** Does nothing if the viewer has left already. */
+    void leave(Box box, StreamSubscriber viewer) {
+        streams.remove(viewer);
+        VoteFeed feed = feeds.get(key(box));
+        if (feed != null) {
+            feed.remove(viewer);
+        }
+    }
+
+    private void changed(String tag, long version) {
+        VoteFeed feed = feeds.get(tag);
+        if (feed != null) {
+            feed.pace().changed(version);
+        }
+    }
+
+    private void look() {
+        if (!feeds.isEmpty()) {
+            // Those who watch wait for the end of their vote.
+            activity.note();
+        }
+        long now = System.nanoTime();
+        List<VoteFeed> due = new ArrayList<>();
+        for (VoteFeed feed : feeds.values()) {
+            if (feed.isAbandoned(now)) {
+                feeds.computeIfPresent(
+                        key(feed.box()), (_, known) -> known.isAbandoned(now) ? null : known);
+            } else if (feed.pace().begins(now)) {
+                due.add(feed);
+            }
+        }
+        for (int from = 0; from < due.size(); from += READ_TOGETHER) {
+            List<VoteFeed> some = due.subList(from, Math.min(due.size(), from + READ_TOGETHER));
+            readers.execute(() -> updateAll(some));
+        }
+    }
+
+    private void updateAll(List<VoteFeed> due) {
+        try {
+            events.prefetch(due.stream().map(feed -> feed.box().proposalId()).toList());
+        } catch (RuntimeException e) {
+            LOG.debugf("Failed to read tallies together; reading each alone: %s", e.toString());
+        }
+        due.forEach(feed -> readers.execute(() -> update(feed)));
+    }
+
+    private void update(VoteFeed feed) {
+        try {
+            long commit = feed.read(events::read);
+            TallyEvent event = feed.undelivered();
+            if (event != null) {
+                delivery.deliver(feed, event);
+                feed.delivered(event);
+                if (commit != 0) {
+                    metrics.shown(commit);
+                }
+            }
+        } catch (RuntimeException e) {
+            LOG.debugf(
+                    "Failed to update the streams of %s; will retry: %s",
+                    feed.box().proposalId(), e.toString());
+        }
+    }
+
+    private VoteFeed feed(Box box) {
+        return new VoteFeed(box, new ReadThrottle(config.pause(), config.refresh()));
+    }
+
+    private static String key(Box box) {
+        return VoteChanges.tag(box.proposalId());
+    }
+
+    private static void sendAway(StreamSubscriber viewer) {
+        viewer.end(
+                Duration.ofMillis(
+                        ThreadLocalRandom.current().nextLong(SOONEST_MILLIS, LATEST_MILLIS)));
+    }
+
+    private void every(long millis, Runnable work) {
+        long pause = Math.max(1, millis);
+        timer.scheduleWithFixedDelay(() -> run(work), pause, pause, TimeUnit.MILLISECONDS);
+    }
+
+    private static void run(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            // An exception that leaves this method would end the schedule.
+            LOG.warn("Failed to look after the live streams; will retry", e);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package com.rechain.dao.voting.overview.stream;
+
+import java.time.Duration;
+
+/**
+ * Decides when the tally of a watched vote is read. A change is read at once, but two reads are at
+ * least a pause apart, so that all changes in between share one. Without changes it is read again
+ * after a longer time. Commits are in microseconds on the primary's clock. Thread-safe.
+ */
+final class ReadThrottle {
+    private final long pause;
+    private final long refresh;
+    private boolean began;
+    private boolean reading;
+    private long beganAt;
+
+    /** The latest read includes every commit up to this one. */
+    private long included;
+
+    /** The latest commit that was announced. */
+    private long newest;
+
+    /** The first announced commit that no read includes; 0 if there is none. */
+    private long oldest;
+
+    ReadThrottle(Duration pause, Duration refresh) {
+        this.pause = pause.toNanos();
+        this.refresh = refresh.toNanos();
+    }
+
+    /** Notes an announced change. Does nothing if the latest read includes it. */
+    synchronized void changed(long commit) {
+        if (commit > included) {
+            newest = Math.max(newest, commit);
+            oldest = oldest == 0 ? commit : Math.min(oldest, commit);
+        }
+    }
+
+    /** Whether to read now, by {@link System#nanoTime}. If so, {@link #ended} must follow. */
+    synchronized boolean begins(long now) {
+        long least = oldest == 0 ? refresh : pause;
+        if (reading || (began && now - beganAt < least)) {
+            return false;
+        }
+        began = true;
+        reading = true;
+        beganAt = now;
+        return true;
+    }
+
+    /**
+     * Notes that a read has ended and includes every commit up to {@code version}. Returns the
+     * first announced commit that no read has included before; 0 if there is none.
+     */
+    synchronized long ended(long version) {
+        reading = false;
+        included = Math.max(included, version);
+        long shown = oldest <= included ? oldest : 0;
+        if (shown != 0) {
+            oldest = newest > included ? newest : 0;
+        }
+        return shown;
+    }
+
+    /** Notes that a read has failed. The next one comes after the same time as otherwise. */
+    synchronized void failed() {
+        reading = false;
+    }
+
+    /** Whether no read is running or has begun within the last pause. */
+    synchronized boolean isResting(long now) {
+        return began && !reading && now - beganAt >= pause;
+    }
+}

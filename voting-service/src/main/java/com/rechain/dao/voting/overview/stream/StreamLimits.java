@@ -1,0 +1,71 @@
+package com.rechain.dao.voting.overview.stream;
+
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.request.Networks;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Limits how many streams are open, in all and for each caller. Thread-safe. */
+final class StreamLimits {
+    private final StreamConfig config;
+    private final AtomicInteger open = new AtomicInteger();
+    private final Map<Holder, Integer> byHolder = new ConcurrentHashMap<>();
+
+    StreamLimits(StreamConfig config) {
+        this.config = config;
+    }
+
+    /** Who a stream is counted for. */
+    sealed interface Holder {
+        /** The account of a caller with a valid access token. */
+        record Account(String id) implements Holder {}
+
+        /** The address or IPv6 network of a caller without one. */
+        record Network(String address) implements Holder {}
+
+        /**
+         * @param address the network address of the caller; any text that is not one counts as one
+         *     address
+         */
+        static Holder of(Optional<Caller> caller, String address) {
+            return caller.<Holder>map(known -> new Account(known.userId().toString()))
+                    .orElseGet(() -> new Network(Networks.of(address)));
+        }
+    }
+
+    /** Whether a stream may be opened. */
+    enum Admission {
+        /** It counts until {@link #close}. */
+        ADMITTED,
+        /** This instance has as many as it may have. */
+        INSTANCE_FULL,
+        /** The caller has as many as they may have. */
+        CALLER_FULL
+    }
+
+    Admission open(Holder holder) {
+        if (open.incrementAndGet() > config.max()) {
+            open.decrementAndGet();
+            return Admission.INSTANCE_FULL;
+        }
+        if (byHolder.merge(holder, 1, Integer::sum) > most(holder)) {
+            close(holder);
+            return Admission.CALLER_FULL;
+        }
+        return Admission.ADMITTED;
+    }
+
+    void close(Holder holder) {
+        open.decrementAndGet();
+        byHolder.computeIfPresent(holder, (_, count) -> count == 1 ? null : count - 1);
+    }
+
+    private int most(Holder holder) {
+        return switch (holder) {
+            case Holder.Account _ -> config.maxPerAccount();
+            case Holder.Network _ -> config.maxPerAddress();
+        };
+    }
+}

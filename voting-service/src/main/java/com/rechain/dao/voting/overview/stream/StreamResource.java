@@ -1,0 +1,125 @@
+package com.rechain.dao.voting.overview.stream;
+
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.HiddenTallyCheck;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.counting.tally.TallyView;
+import com.rechain.dao.voting.overview.stream.TallyStreams.Opening;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Streams the running tally of a vote over HTTP. */
+@Path("/api/v1/proposals/{id}/stream")
+@Tag(name = "votes")
+@RunOnVirtualThread
+public class StreamResource {
+    private static final String LAST_EVENT = "Last-Event-ID";
+
+    private final BoxAccess access;
+    private final HiddenTallyCheck sealCheck;
+    private final LiveVotes votes;
+    private final TallyStreams streams;
+    private final CurrentCaller caller;
+
+    StreamResource(
+            BoxAccess access,
+            HiddenTallyCheck sealCheck,
+            LiveVotes votes,
+            TallyStreams streams,
+            CurrentCaller caller) {
+        this.access = access;
+        this.sealCheck = sealCheck;
+        this.votes = votes;
+        this.streams = streams;
+        this.caller = caller;
+    }
+
+    @GET
+    @Produces(MediaType.SERVER_SENT_EVENTS)
+    @Operation(
+            operationId = "streamTally",
+            summary = "Watch how the vote stands",
+            description =
+                    "Server-sent events. Each has an id, and the tally as its data. The first one comes at once, unless Last-Event-ID names it; then"
+                            + " one follows at each change, at most one a second. Comments in between keep the connection. The stream ends after"
+                            + " the result. If it ends earlier, connect again after the time in the field retry, with the last id.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The stream",
+            content =
+                    @Content(
+                            mediaType = MediaType.SERVER_SENT_EVENTS,
+                            schema = @Schema(implementation = TallyView.class)))
+    @APIResponse(
+            responseCode = "204",
+            description = "The vote is over, and Last-Event-ID names its last event")
+    @APIResponse(
+            responseCode = "404",
+            description = "not-found: no such proposal, or you may not see it")
+    @APIResponse(responseCode = "423", description = "result-sealed: hidden until voting closes")
+    @APIResponse(
+            responseCode = "429",
+            description = "too-many-requests: you have too many streams open")
+    @APIResponse(
+            responseCode = "503",
+            description = "unavailable: there are too many streams; try again after Retry-After")
+    public Response stream(
+            @PathParam("id") UUID proposalId,
+            @HeaderParam(LAST_EVENT) @Nullable String lastEvent,
+            @Context RoutingContext request) {
+        Optional<Caller> watcher = caller.find();
+        Optional<Box> box = access.find(proposalId, watcher.map(Caller::userId));
+        if (box.isEmpty()) {
+            return CacheableResponses.noProposal();
+        }
+        Optional<Problem> sealed = sealCheck.refusal(box.get(), "tally");
+        if (sealed.isPresent()) {
+            return ProblemResponses.of(sealed.get());
+        }
+        String shown = lastEvent == null ? "" : lastEvent;
+        TallyEvent newest = votes.newest(box.get());
+        if (newest.isLast()) {
+            return newest.id().equals(shown)
+                    ? uncached(Response.noContent())
+                    : events(newest.bytes().getBytes());
+        }
+        return switch (streams.open(box.get(), request, watcher, newest, shown)) {
+            case Opening.Opened(TallyStream stream) -> events(stream);
+            case Opening.Refused(Problem problem) -> ProblemResponses.of(problem);
+        };
+    }
+
+    private static Response events(Object body) {
+        return uncached(
+                Response.ok(body, MediaType.SERVER_SENT_EVENTS_TYPE)
+                        // Tells nginx to pass on each event at once.
+                        .header("X-Accel-Buffering", "no"));
+    }
+
+    private static Response uncached(Response.ResponseBuilder response) {
+        return response.header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
+    }
+}

@@ -1,0 +1,119 @@
+package com.rechain.dao.voting.overview.stream;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
+import com.rechain.dao.platform.http.Etags;
+import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.storage.announce.Announcements;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.Phase;
+import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.counting.tally.TallyReading;
+import com.rechain.dao.voting.counting.tally.TallyService;
+import com.rechain.dao.voting.overview.summary.SharedSummaries;
+import io.vertx.core.buffer.Buffer;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Reads tallies from the database and encodes them as events. */
+@ApplicationScoped
+public class TallyEvents {
+    private static final int MAX_RUNNING = 2_000;
+
+    private final TallyService tallies;
+    private final SharedSummaries summaries;
+    private final ResponseCacheFactory json;
+    private final VoteChanges changes;
+    private final Announcements announcements;
+    private final Clock clock;
+    private final AtomicLong events = new AtomicLong();
+
+    /**
+     * The last event of each running vote. It holds until a ballot is announced, or the vote ends.
+     */
+    private final Cache<UUID, Running> running =
+            Caffeine.newBuilder()
+                    .executor(Runnable::run)
+                    .maximumSize(MAX_RUNNING)
+                    .expireAfterWrite(AnnouncementLease.LONGEST_KEPT)
+                    .build();
+
+    TallyEvents(
+            TallyService tallies,
+            SharedSummaries summaries,
+            ResponseCacheFactory json,
+            VoteChanges changes,
+            Announcements announcements,
+            Clock clock) {
+        this.clock = clock;
+        this.announcements = announcements;
+        this.changes = changes;
+        this.tallies = tallies;
+        this.summaries = summaries;
+        this.json = json;
+    }
+
+    private record Running(TallyEvent event, Instant endsAt) {}
+
+    /** The tally of a box as it is now, including every commit up to {@code required}. */
+    TallyEvent read(Box box, long required) {
+        long completeSince = announcements.lease().completeSince();
+        if (completeSince == Long.MAX_VALUE) {
+            // Only an instance that hears of every change can tell whether older data will do.
+            return event(tallies.read(box, required));
+        }
+        long changedAt = Math.max(completeSince, changes.changedAt(box.proposalId()));
+        Running held = running.getIfPresent(box.proposalId());
+        if (held != null
+                && held.event().version() > changedAt
+                && held.event().version() >= required
+                && clock.instant().isBefore(held.endsAt())) {
+            return held.event();
+        }
+        return keep(tallies.readFromReplica(box, Math.max(required, changedAt)));
+    }
+
+    /**
+     * Reads the running votes with new ballots together, so that {@link #read} finds them in
+     * memory.
+     */
+    void prefetch(List<UUID> proposalIds) {
+        long completeSince = announcements.lease().completeSince();
+        List<UUID> changed = proposalIds.stream().filter(this::hasChanged).toList();
+        if (completeSince != Long.MAX_VALUE && !changed.isEmpty()) {
+            long required =
+                    changed.stream().mapToLong(changes::changedAt).reduce(completeSince, Math::max);
+            summaries.readTallies(changed, required).forEach(this::keep);
+        }
+    }
+
+    private boolean hasChanged(UUID proposalId) {
+        Running held = running.getIfPresent(proposalId);
+        return held != null && held.event().version() <= changes.changedAt(proposalId);
+    }
+
+    private TallyEvent keep(TallyReading read) {
+        TallyEvent event = event(read);
+        if (read.view().state().equals(Phase.ACTIVE.name())) {
+            running.put(read.view().proposalId(), new Running(event, read.view().endsAt()));
+        }
+        return event;
+    }
+
+    private TallyEvent event(TallyReading read) {
+        String id = Etags.of(json.write(read.view().withoutTime())).replace("\"", "");
+        // JSON has no line breaks, so it is one line of data.
+        Buffer event =
+                Buffer.buffer("id: " + id + "\ndata: ", US_ASCII.name())
+                        .appendBytes(json.write(read.view()))
+                        .appendString("\n\n");
+        return new TallyEvent(id, events.incrementAndGet(), read.version(), event, read.isFinal());
+    }
+}

@@ -1,0 +1,62 @@
+package com.rechain.dao.voting.overview.stream;
+
+import com.rechain.dao.platform.http.RequestEnd;
+import com.rechain.dao.voting.box.Box;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * An admitted stream, as the entity of a response. The headers are sent when it begins. It releases
+ * its slot when the response ends for any reason, also if it never begins.
+ */
+public final class TallyStream {
+    private final Box box;
+    private final HttpServerResponse response;
+    private final StreamSubscriber viewer;
+    private final TallyEvent first;
+    private final LiveVotes votes;
+    private final Runnable place;
+    private final AtomicBoolean over = new AtomicBoolean();
+
+    /**
+     * @param first the newest event of the vote
+     * @param place gives back the place of the stream
+     */
+    TallyStream(
+            Box box,
+            HttpServerResponse response,
+            StreamSubscriber viewer,
+            TallyEvent first,
+            LiveVotes votes,
+            Runnable place) {
+        this.box = box;
+        this.response = response;
+        this.viewer = viewer;
+        this.first = first;
+        this.votes = votes;
+        this.place = place;
+    }
+
+    /** Ends it with the response of {@code request}. */
+    void endWith(RoutingContext request) {
+        RequestEnd.always(request, this::end);
+    }
+
+    void begin() {
+        response.setChunked(true);
+        viewer.begin(first);
+        votes.join(box, viewer);
+        if (over.get()) {
+            // It ended before it joined.
+            votes.leave(box, viewer);
+        }
+    }
+
+    private void end() {
+        if (over.compareAndSet(false, true)) {
+            votes.leave(box, viewer);
+            place.run();
+        }
+    }
+}

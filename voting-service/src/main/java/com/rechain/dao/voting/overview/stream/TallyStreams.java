@@ -1,0 +1,109 @@
+package com.rechain.dao.voting.overview.stream;
+
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.overview.stream.StreamLimits.Admission;
+import com.rechain.dao.voting.overview.stream.StreamLimits.Holder;
+import io.vertx.core.Context;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.impl.HttpServerRequestInternal;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Opens streams within the limits of {@link StreamConfig}. */
+@ApplicationScoped
+public class TallyStreams {
+    private static final String FORWARDED_FOR = "X-Forwarded-For";
+    private static final Duration LATER = Duration.ofSeconds(30);
+    private static final int SPREAD_SECONDS = 5;
+
+    private final LiveVotes votes;
+    private final StreamMetrics metrics;
+    private final StreamLimits limits;
+
+    TallyStreams(LiveVotes votes, StreamMetrics metrics, StreamConfig config) {
+        this.votes = votes;
+        this.metrics = metrics;
+        this.limits = new StreamLimits(config);
+    }
+
+    /** The result of opening a stream. */
+    sealed interface Opening {
+        /** Its response can be sent. */
+        record Opened(TallyStream stream) implements Opening {}
+
+        /** There are too many streams. */
+        record Refused(Problem problem) implements Opening {}
+    }
+
+    /**
+     * @param first the newest event of the vote
+     * @param shown the id of the last event that the client has; empty if it has none
+     */
+    Opening open(
+            Box box,
+            RoutingContext request,
+            Optional<Caller> caller,
+            TallyEvent first,
+            String shown) {
+        if (votes.isStopping()) {
+            return new Opening.Refused(full());
+        }
+        Holder holder = Holder.of(caller, address(request.request()));
+        Admission admission = limits.open(holder);
+        if (admission != Admission.ADMITTED) {
+            metrics.refused(admission);
+        }
+        return switch (admission) {
+            case ADMITTED -> {
+                Context loop = ((HttpServerRequestInternal) request.request()).context();
+                StreamSubscriber viewer =
+                        new StreamSubscriber(
+                                new HttpStreamOutput(request.response()),
+                                task -> loop.runOnContext(_ -> task.run()),
+                                caller,
+                                shown,
+                                metrics::sent);
+                TallyStream stream =
+                        new TallyStream(
+                                box,
+                                request.response(),
+                                viewer,
+                                first,
+                                votes,
+                                () -> limits.close(holder));
+                stream.endWith(request);
+                yield new Opening.Opened(stream);
+            }
+            case INSTANCE_FULL -> new Opening.Refused(full());
+            case CALLER_FULL ->
+                    new Opening.Refused(
+                            PlatformProblem.TOO_MANY_REQUESTS
+                                    .with(
+                                            "You watch too many votes at once. Close some of them, or read the tally instead.")
+                                    .retryAfter(LATER));
+        };
+    }
+
+    private static Problem full() {
+        // Random, so that those who were refused together do not come back together.
+        int seconds = 1 + ThreadLocalRandom.current().nextInt(SPREAD_SECONDS);
+        return PlatformProblem.UNAVAILABLE
+                .with("Too many people are watching votes at the moment. Read the tally instead.")
+                .retryAfter(Duration.ofSeconds(seconds));
+    }
+
+    /** The address that the gateway saw; without a gateway that of the peer. */
+    private static String address(HttpServerRequest request) {
+        String forwarded = request.getHeader(FORWARDED_FOR);
+        if (forwarded != null) {
+            return forwarded.split(",", 2)[0].strip();
+        }
+        return request.remoteAddress() == null ? "" : request.remoteAddress().hostAddress();
+    }
+}

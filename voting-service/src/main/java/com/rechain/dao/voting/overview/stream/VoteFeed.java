@@ -1,0 +1,104 @@
+package com.rechain.dao.voting.overview.stream;
+
+import com.rechain.dao.voting.box.Box;
+import java.util.Collection;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** A vote that is watched on this instance: its newest event, and the streams that get it. */
+final class VoteFeed {
+    private final Box box;
+    private final ReadThrottle pace;
+    private final Set<StreamSubscriber> viewers = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable TallyEvent newest;
+    private volatile long delivered;
+
+    /** Where tallies are read. */
+    interface Source {
+        /** The tally of {@code box} now, with every commit up to {@code required}. */
+        TallyEvent read(Box box, long required);
+    }
+
+    VoteFeed(Box box, ReadThrottle pace) {
+        this.box = box;
+        this.pace = pace;
+    }
+
+    Box box() {
+        return box;
+    }
+
+    ReadThrottle pace() {
+        return pace;
+    }
+
+    Collection<StreamSubscriber> viewers() {
+        return viewers;
+    }
+
+    void add(StreamSubscriber viewer) {
+        viewers.add(viewer);
+        TallyEvent known = newest;
+        if (known != null) {
+            // It can have changed since the viewer got its first event.
+            viewer.offer(known);
+        }
+    }
+
+    void remove(StreamSubscriber viewer) {
+        viewers.remove(viewer);
+    }
+
+    /** Whether it can be forgotten, by {@link System#nanoTime}. */
+    boolean isAbandoned(long now) {
+        return viewers.isEmpty() && pace.isResting(now);
+    }
+
+    /**
+     * The newest event. If there is none yet, it is read now, once for all callers that ask at the
+     * same time.
+     */
+    TallyEvent newest(Source source) {
+        TallyEvent known = newest;
+        return known == null ? first(source) : known;
+    }
+
+    private synchronized TallyEvent first(Source source) {
+        TallyEvent known = newest;
+        if (known != null) {
+            return known;
+        }
+        pace.begins(System.nanoTime());
+        read(source);
+        return newest(source);
+    }
+
+    /**
+     * Reads the tally, after {@link ReadThrottle#begins} has allowed it. Returns the first
+     * announced commit that the newest event shows and no event before; 0 if there is none.
+     */
+    synchronized long read(Source source) {
+        try {
+            TallyEvent known = newest;
+            TallyEvent read = source.read(box, known == null ? 0 : known.version());
+            if (known == null || !known.id().equals(read.id())) {
+                newest = read;
+            }
+            return pace.ended(read.version());
+        } catch (RuntimeException e) {
+            pace.failed();
+            throw e;
+        }
+    }
+
+    /** The newest event, if it has not been delivered yet; otherwise null. */
+    @Nullable TallyEvent undelivered() {
+        TallyEvent known = newest;
+        return known == null || known.number() == delivered ? null : known;
+    }
+
+    void delivered(TallyEvent event) {
+        delivered = event.number();
+    }
+}

@@ -1,0 +1,74 @@
+package com.rechain.dao.voting.overview.summary;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.freshness.Freshness;
+import com.rechain.dao.platform.storage.replica.freshness.OwnWrites;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * Tells in which votes a caller has a ballot. Only the caller's own writes change that, so what was
+ * read is kept until the next one.
+ */
+@ApplicationScoped
+class OwnBallots {
+    /** Each answer about one vote takes about 20 bytes, and a caller as much as ten answers. */
+    private static final int MAX_ANSWERS = 500_000;
+
+    private static final int MAX_OF_A_CALLER = 500;
+
+    private final Cache<UUID, Known> known =
+            Caffeine.newBuilder()
+                    .executor(Runnable::run)
+                    .maximumWeight(MAX_ANSWERS)
+                    .<UUID, Known>weigher((_, one) -> 10 + one.voted().size())
+                    .expireAfterWrite(AnnouncementLease.LONGEST_KEPT)
+                    .build();
+    private final OwnWrites writes;
+    private final Freshness freshness;
+    private final ReplicaReads reads;
+
+    private record Known(long version, Map<UUID, Boolean> voted) {}
+
+    OwnBallots(OwnWrites writes, Freshness freshness, ReplicaReads reads) {
+        this.writes = writes;
+        this.freshness = freshness;
+        this.reads = reads;
+    }
+
+    /** Tells for each of these votes whether the caller has a ballot. */
+    Predicate<UUID> among(UUID callerId, List<UUID> ids) {
+        long required = freshness.required();
+        Known held = known.getIfPresent(callerId);
+        if (held == null
+                || held.version() <= Math.max(required, writes.unchangedSince(callerId))
+                || (held.voted().size() > MAX_OF_A_CALLER
+                        && !held.voted().keySet().containsAll(ids))) {
+            held = new Known(Long.MAX_VALUE, Map.of());
+        }
+        Map<UUID, Boolean> voted =
+                held.voted().keySet().containsAll(ids)
+                        ? held.voted()
+                        : load(callerId, ids, held, required);
+        return id -> voted.getOrDefault(id, false);
+    }
+
+    private Map<UUID, Boolean> load(UUID callerId, List<UUID> ids, Known before, long required) {
+        Versioned<List<UUID>> found =
+                reads.read(required, connection -> SummaryRows.voted(connection, callerId, ids));
+        Map<UUID, Boolean> voted = new HashMap<>(before.voted());
+        ids.forEach(id -> voted.put(id, found.value().contains(id)));
+        known.put(
+                callerId,
+                new Known(Math.min(before.version(), found.version()), Map.copyOf(voted)));
+        return voted;
+    }
+}

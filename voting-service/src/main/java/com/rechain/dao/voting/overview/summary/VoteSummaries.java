@@ -1,0 +1,59 @@
+package com.rechain.dao.voting.overview.summary;
+
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/** Summarizes the votes of a list for one reader. */
+@ApplicationScoped
+public class VoteSummaries {
+    private final SharedSummaries shared;
+    private final OwnBallots ballots;
+    private final BoxAccess access;
+
+    VoteSummaries(SharedSummaries shared, OwnBallots ballots, BoxAccess access) {
+        this.shared = shared;
+        this.ballots = ballots;
+        this.access = access;
+    }
+
+    /** The summaries, and the spaces of their votes. */
+    record Found(List<VoteSummary> items, List<UUID> spaceIds) {}
+
+    /**
+     * The summaries of those votes that the user may see, if it is known in which the user has a
+     * ballot.
+     */
+    public List<VoteSummary> of(List<UUID> ids, UUID userId, Set<UUID> voted) {
+        return items(visible(ids, Optional.of(userId)), voted::contains);
+    }
+
+    /**
+     * In the order of {@code ids}, without the votes that are unknown or that the user may not see.
+     */
+    Found find(List<UUID> ids, Optional<UUID> userId) {
+        List<SharedSummaries.Summarized> votes = visible(ids, userId);
+        List<UUID> found = votes.stream().map(vote -> vote.box().proposalId()).toList();
+        return new Found(
+                items(votes, userId.map(user -> ballots.among(user, found)).orElse(_ -> false)),
+                votes.stream().map(vote -> vote.box().spaceId()).distinct().toList());
+    }
+
+    private List<SharedSummaries.Summarized> visible(List<UUID> ids, Optional<UUID> userId) {
+        Predicate<Box> maySee = access.seenBy(userId);
+        return shared.find(ids).stream().filter(vote -> maySee.test(vote.box())).toList();
+    }
+
+    private static List<VoteSummary> items(
+            List<SharedSummaries.Summarized> votes, Predicate<UUID> voted) {
+        return votes.stream()
+                .map(SharedSummaries.Summarized::summary)
+                .map(summary -> voted.test(summary.proposalId()) ? summary.withBallot() : summary)
+                .toList();
+    }
+}

@@ -1,5 +1,0 @@
-/** Hands out what this service stores about a person. */
-@NullMarked
-package com.rechain.dao.voting.personaldata;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * What voting needs to know about published proposals, from the events and the internal API of
- * proposal-service.
- */
-@NullMarked
-package com.rechain.dao.voting.proposal;
-
-import org.jspecify.annotations.NullMarked;

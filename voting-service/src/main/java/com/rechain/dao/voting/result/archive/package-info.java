@@ -1,5 +1,0 @@
-/** Writes the archive of a vote, which {@code ./dao verify} checks: docs/formats/archive.md. */
-@NullMarked
-package com.rechain.dao.voting.result.archive;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The link by which an auditor without an account reads the archive of one vote. */
-@NullMarked
-package com.rechain.dao.voting.result.auditor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Adds up the ballots of a closed secret vote, collects the partial decryptions, and decrypts the
- * totals.
- */
-@NullMarked
-package com.rechain.dao.voting.result.secret;
-
-import org.jspecify.annotations.NullMarked;

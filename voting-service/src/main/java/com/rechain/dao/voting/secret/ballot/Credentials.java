@@ -1,0 +1,104 @@
+package com.rechain.dao.voting.secret.ballot;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.electorate.VoterLookup;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.secret.election.CredentialRows;
+import com.rechain.dao.voting.secret.election.ElectionKeys;
+import com.rechain.dao.voting.secret.election.KeySeal;
+import com.rechain.dao.voting.secret.election.SecretElectionRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Finds the election of a vote, and a voter's credential in it. */
+@ApplicationScoped
+class Credentials {
+    /** An election never changes, and its table of multiples takes time to make. */
+    private final Cache<UUID, Election> elections = Caffeine.newBuilder().maximumSize(200).build();
+
+    private final Cache<UUID, Setup> setups = Caffeine.newBuilder().maximumSize(200).build();
+
+    private final PrimaryFirstReads reads;
+    private final VoterLookup voters;
+    private final KeySeal seal;
+
+    Credentials(PrimaryFirstReads reads, VoterLookup voters, KeySeal seal) {
+        this.reads = reads;
+        this.voters = voters;
+        this.seal = seal;
+    }
+
+    /** Empty until the vote has opened. */
+    Optional<Election> election(UUID proposalId) {
+        Election known = elections.getIfPresent(proposalId);
+        if (known != null) {
+            return Optional.of(known);
+        }
+        Optional<Election> read =
+                reads.read(connection -> SecretElectionRows.find(connection, proposalId))
+                        .map(stored -> Election.parse(stored.election()));
+        read.ifPresent(election -> elections.put(proposalId, election));
+        return read;
+    }
+
+    /**
+     * The texts by which a voter's device checks the key of an election.
+     *
+     * @param record the vote's record SECRET_SETUP
+     * @param published its record PUBLISHED
+     */
+    record Setup(String trustees, String record, String published) {}
+
+    /** The vote must have opened. */
+    Setup setup(UUID proposalId) {
+        Setup known = setups.getIfPresent(proposalId);
+        if (known != null) {
+            return known;
+        }
+        Setup read =
+                reads.read(connection ->
+                        new Setup(
+                                SecretElectionRows.find(connection, proposalId)
+                                        .orElseThrow()
+                                        .trustees(),
+                                LogRecordRows.document(
+                                                connection,
+                                                proposalId,
+                                                VoteRecord.Kind.SECRET_SETUP)
+                                        .orElseThrow(),
+                                LogRecordRows.document(
+                                                connection, proposalId, VoteRecord.Kind.PUBLISHED)
+                                        .orElseThrow()));
+        setups.put(proposalId, read);
+        return read;
+    }
+
+    /** Empty if the person is not in the electorate. */
+    Optional<String> publicOf(Box box, UUID userId) {
+        Function<UUID, Optional<String>> of =
+                id ->
+                        reads.read(connection ->
+                                CredentialRows.find(connection, box.proposalId(), id));
+        return of.apply(userId).or(() -> frozenId(box, userId).flatMap(of));
+    }
+
+    /** The id under which the electorate has a person; empty if it does not. */
+    Optional<UUID> frozenId(Box box, UUID userId) {
+        return voters.find(box, userId, true)
+                .map(found -> Objects.requireNonNullElse(found.view().inviteeId(), userId));
+    }
+
+    /** Empty if the vote has no keys: not yet, or no longer. */
+    Optional<ElectionKeys> keys(UUID proposalId) {
+        return reads.read(connection -> SecretElectionRows.sealedKeys(connection, proposalId))
+                .map(sealed -> seal.open(proposalId, sealed));
+    }
+}

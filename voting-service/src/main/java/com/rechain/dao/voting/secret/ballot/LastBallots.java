@@ -1,0 +1,85 @@
+package com.rechain.dao.voting.secret.ballot;
+
+import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.secret.election.SecretElectionRows;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/**
+ * Keeps a box from being closed while this instance checks ballots that it has received in time.
+ */
+@ApplicationScoped
+class LastBallots {
+    private static final Logger LOG = Logger.getLogger(LastBallots.class);
+
+    /** It begins so long before the end, so that one late round does no harm. */
+    private static final Duration AHEAD = Duration.ofSeconds(2);
+
+    private static final Duration HOLD = Duration.ofSeconds(4);
+
+    private final Map<UUID, Waiting> waiting = new ConcurrentHashMap<>();
+    private final Primary primary;
+    private final Activity activity;
+    private final Clock clock;
+
+    private record Waiting(Instant endsAt, int ballots) {}
+
+    LastBallots(Primary primary, Activity activity, Clock clock) {
+        this.primary = primary;
+        this.activity = activity;
+        this.clock = clock;
+    }
+
+    /** Runs the check of a ballot whose vote ends at {@code endsAt}. */
+    <T> T whileChecking(UUID proposalId, Instant endsAt, Supplier<T> check) {
+        waiting.merge(
+                proposalId,
+                new Waiting(endsAt, 1),
+                (before, _) -> new Waiting(endsAt, before.ballots() + 1));
+        try {
+            return check.get();
+        } finally {
+            waiting.computeIfPresent(
+                    proposalId,
+                    (_, before) ->
+                            before.ballots() == 1
+                                    ? null
+                                    : new Waiting(before.endsAt(), before.ballots() - 1));
+        }
+    }
+
+    @Scheduled(
+            identity = "keep boxes open for ballots in time",
+            every = "1s",
+            concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void hold() {
+        waiting.forEach((proposalId, ballots) -> {
+            // A quiet instance would skip rounds.
+            activity.note();
+            Instant now = clock.instant();
+            if (now.plus(AHEAD).isAfter(ballots.endsAt())) {
+                hold(proposalId, now.plus(HOLD));
+            }
+        });
+    }
+
+    /** A failure, as of one shard, must not let the other boxes close. */
+    private void hold(UUID proposalId, Instant until) {
+        try {
+            primary.call(
+                    connection -> SecretElectionRows.noteChecking(connection, proposalId, until));
+        } catch (RuntimeException e) {
+            RetryLog.failedTo("keep the box of " + proposalId + " open", LOG, e);
+        }
+    }
+}

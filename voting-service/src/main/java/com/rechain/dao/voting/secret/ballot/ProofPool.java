@@ -1,0 +1,97 @@
+package com.rechain.dao.voting.secret.ballot;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.voting.secret.election.SecretBallotConfig;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * The threads that check proofs. They are few, their backlog is short, and each voter has one place
+ * in it: so a flood of ballots or of false proofs leaves the other processors to open votes.
+ */
+@ApplicationScoped
+class ProofPool {
+    /** In the last minute of a vote, so many answers may wait. They take about 50 MB. */
+    private static final int LAST_MINUTE_BACKLOG = 60_000;
+
+    private final ExecutorService threads;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final int backlog;
+    private final Counter paused;
+    private final CheckerPace pace = new CheckerPace(Ticker.systemTicker());
+    private final Set<UUID> voters = ConcurrentHashMap.newKeySet();
+
+    ProofPool(SecretBallotConfig config, MeterRegistry metrics) {
+        paused = metrics.counter("dao.secret.checkers.paused.seconds");
+        int checkers =
+                Math.max(
+                        1,
+                        config.checkers().orElse(Runtime.getRuntime().availableProcessors() / 2));
+        threads =
+                Executors.newFixedThreadPool(
+                        checkers, Thread.ofPlatform().daemon().name("proof-checker-", 1).factory());
+        backlog = checkers * config.backlog();
+        Gauge.builder("dao.secret.ballots.checking", voters, Set::size).register(metrics);
+    }
+
+    /**
+     * Takes a place, if there is one. It must be given back by {@link #leave}. Never blocks.
+     *
+     * @param isLastChance whether the vote ends too soon to send the ballot again
+     */
+    boolean enter(UUID voterId, int answers, boolean isLastChance) {
+        if (!voters.add(voterId)) {
+            return false;
+        }
+        boolean hasRoom =
+                waiting.addAndGet(answers)
+                        <= (isLastChance ? Math.max(backlog, LAST_MINUTE_BACKLOG) : backlog);
+        if (!hasRoom) {
+            leave(voterId, answers);
+        }
+        return hasRoom;
+    }
+
+    void leave(UUID voterId, int answers) {
+        waiting.addAndGet(-answers);
+        voters.remove(voterId);
+    }
+
+    void noteOpenBallot() {
+        pace.noteOpenBallot();
+    }
+
+    /** Waits for the result, but not for the pause after it. */
+    <T> T run(Duration untilEnd, Supplier<T> check) {
+        pace.noteSecretBallot(untilEnd);
+        return CompletableFuture.supplyAsync(
+                        check, task -> threads.execute(() -> runAndPause(task)))
+                .join();
+    }
+
+    private void runAndPause(Runnable task) {
+        long began = System.nanoTime();
+        task.run();
+        long pause = pace.pauseNanosAfter(System.nanoTime() - began);
+        paused.increment(pause / 1e9);
+        LockSupport.parkNanos(pause);
+    }
+
+    @PreDestroy
+    void stop() {
+        threads.shutdown();
+    }
+}

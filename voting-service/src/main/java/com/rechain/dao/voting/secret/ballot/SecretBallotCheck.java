@@ -1,0 +1,166 @@
+package com.rechain.dao.voting.secret.ballot;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.rules.SecretLimits;
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.tally.secret.EncryptedBallot;
+import com.rechain.dao.tally.secret.group.BrokenException;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.Phase;
+import com.rechain.dao.voting.box.ballot.BallotKey;
+import com.rechain.dao.voting.box.ballot.CastOutcome;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.secret.election.SecretBallotRows;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.runtime.Startup;
+import io.quarkus.virtual.threads.VirtualThreads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
+
+/** Checks an encrypted ballot: first what is cheap, then its proofs. */
+@Startup
+@ApplicationScoped
+public class SecretBallotCheck {
+    private final FalseProofLimit falseProofs = new FalseProofLimit(Ticker.systemTicker());
+    private final Map<Sent, CompletableFuture<CheckOutcome>> running = new ConcurrentHashMap<>();
+    private final ProofPool pool;
+    private final Credentials credentials;
+    private final Boxes boxes;
+    private final PrimaryFirstReads reads;
+    private final ExecutorService virtualThreads;
+    private final MeterRegistry metrics;
+    private final LastBallots last;
+
+    SecretBallotCheck(
+            ProofPool pool,
+            Credentials credentials,
+            Boxes boxes,
+            PrimaryFirstReads reads,
+            @VirtualThreads ExecutorService virtualThreads,
+            MeterRegistry metrics,
+            LastBallots last) {
+        this.last = last;
+        this.pool = pool;
+        this.credentials = credentials;
+        this.boxes = boxes;
+        this.reads = reads;
+        this.virtualThreads = virtualThreads;
+        this.metrics = metrics;
+        Stream.of(CheckOutcome.class.getPermittedSubclasses()).forEach(this::counter);
+    }
+
+    /** Makes the checkers leave the processors to open ballots for a moment. */
+    public void noteOpenBallot() {
+        pool.noteOpenBallot();
+    }
+
+    private record Sent(BallotKey voter, String choice) {}
+
+    /**
+     * A ballot that is sent again while it waits gets the outcome of its first check. Never blocks.
+     */
+    public CompletionStage<CheckOutcome> check(SubmittedBallot cast, String text) {
+        Sent sent = new Sent(cast.key(), cast.choice());
+        CompletableFuture<CheckOutcome> outcome =
+                running.computeIfAbsent(sent, _ -> begin(cast, text));
+        outcome.whenComplete((_, _) -> running.remove(sent, outcome));
+        return outcome.copy();
+    }
+
+    private CompletableFuture<CheckOutcome> begin(SubmittedBallot cast, String text) {
+        boolean isLastChance =
+                !cast.receivedAt()
+                        .plus(CheckerPace.LAST_MINUTE)
+                        .isBefore(cast.box().scheduledEnd());
+        int answers = (int) SecretLimits.answers(cast.box().rules(), cast.box().choices().size());
+        CompletableFuture<CheckOutcome> outcome =
+                falseProofs.admits(cast.voterId())
+                                && pool.enter(cast.voterId(), answers, isLastChance)
+                        ? CompletableFuture.supplyAsync(() -> examine(cast, text), virtualThreads)
+                                .whenComplete((_, _) -> pool.leave(cast.voterId(), answers))
+                        : CompletableFuture.completedFuture(new CheckOutcome.Busy());
+        return outcome.thenApply(this::counted);
+    }
+
+    private CheckOutcome examine(SubmittedBallot cast, String text) {
+        return switch (reads.read(
+                connection ->
+                        SecretBallotRows.seen(
+                                connection,
+                                cast.box().proposalId(),
+                                cast.voterId(),
+                                cast.choice()))) {
+            // The writer answers a retry with its receipt, also after the close.
+            case CURRENT -> new CheckOutcome.Valid();
+            case REPLACED ->
+                    invalid(
+                            "replaced-ballot",
+                            "You have replaced this ballot. To choose the same again, encrypt it anew.");
+            case NEVER -> examineNew(cast, text);
+        };
+    }
+
+    private CheckOutcome examineNew(SubmittedBallot cast, String text) {
+        UUID proposalId = cast.box().proposalId();
+        BoxStatus status = boxes.status(proposalId).orElseThrow();
+        if (status.phaseAt(cast.receivedAt()) != Phase.ACTIVE) {
+            return new CheckOutcome.Refused(
+                    new CastOutcome.NotOpen(
+                            status.nameAt(cast.receivedAt()), status.startsAt(), status.endsAt()));
+        }
+        Election election = credentials.election(proposalId).orElseThrow();
+        Duration untilEnd = Duration.between(cast.receivedAt(), status.endsAt());
+        return credentials
+                .publicOf(cast.box(), cast.voterId())
+                .map(own ->
+                        last.whileChecking(
+                                proposalId,
+                                status.endsAt(),
+                                () ->
+                                        pool.run(
+                                                untilEnd,
+                                                () -> prove(election, cast.voterId(), own, text))))
+                .orElseGet(() -> new CheckOutcome.Refused(new CastOutcome.NotEligible()));
+    }
+
+    private CheckOutcome prove(Election election, UUID voterId, String credential, String text) {
+        try {
+            if (!EncryptedBallot.credentialOf(text).equals(credential)) {
+                return invalid(
+                        "own-credential",
+                        "The ballot is not signed with your credential for this vote.");
+            }
+            EncryptedBallot.check(election, text);
+            return new CheckOutcome.Valid();
+        } catch (BrokenException e) {
+            falseProofs.note(voterId);
+            return invalid("proof", "The encrypted ballot is not valid: " + e.getMessage() + ".");
+        }
+    }
+
+    private CheckOutcome counted(CheckOutcome outcome) {
+        counter(outcome.getClass()).increment();
+        return outcome;
+    }
+
+    private Counter counter(Class<?> outcome) {
+        return metrics.counter(
+                "dao.secret.ballots", "outcome", outcome.getSimpleName().toLowerCase(Locale.ROOT));
+    }
+
+    private static CheckOutcome invalid(String rule, String message) {
+        return new CheckOutcome.Invalid(new Fault("encrypted", rule, message));
+    }
+}

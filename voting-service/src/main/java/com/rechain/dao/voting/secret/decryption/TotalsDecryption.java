@@ -1,0 +1,165 @@
+package com.rechain.dao.voting.secret.decryption;
+
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.outcome.Ruling;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.tally.secret.EncryptedTally;
+import com.rechain.dao.tally.secret.group.DiscreteLog;
+import com.rechain.dao.tally.secret.trustee.PartialDecryption;
+import com.rechain.dao.tally.secret.trustee.Trustees;
+import com.rechain.dao.tally.system.SealedDecision;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.ballot.TallyRows;
+import com.rechain.dao.voting.box.electorate.store.EligibleRows;
+import com.rechain.dao.voting.counting.closing.ResultPublisher;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.secret.election.KeySeal;
+import com.rechain.dao.voting.secret.election.PublicDataFile;
+import com.rechain.dao.voting.secret.election.SecretElection;
+import com.rechain.dao.voting.secret.election.SecretElectionRows;
+import com.rechain.dao.voting.secret.trustee.TrusteeGroup;
+import com.rechain.dao.voting.secret.trustee.TrusteeRows;
+import com.rechain.dao.voting.secret.trustee.TrusteesNeeded;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
+
+/**
+ * Adds up the ballots of a closed secret vote, and decrypts the totals once enough trustees have
+ * done their part. The server does its own last. With too few ballots, it decides without
+ * decrypting.
+ */
+@ApplicationScoped
+class TotalsDecryption {
+    private final Primary primary;
+    private final KeySeal seal;
+    private final ResultPublisher results;
+    private final Outbox outbox;
+
+    TotalsDecryption(Primary primary, KeySeal seal, ResultPublisher results, Outbox outbox) {
+        this.primary = primary;
+        this.seal = seal;
+        this.results = results;
+        this.outbox = outbox;
+    }
+
+    /** Returns false while trustees are missing. */
+    boolean decrypt(Box box, BoxStatus status, SecretElection stored) {
+        UUID proposalId = box.proposalId();
+        Optional<Ruling> undecrypted = primary.call(connection -> sealed(connection, box));
+        String added =
+                stored.tally() == null ? addUp(box, stored, undecrypted.isEmpty()) : stored.tally();
+        if (undecrypted.isPresent()) {
+            return primary.transact(connection -> {
+                if (results.publish(connection, box, status, _ -> undecrypted.get())) {
+                    SecretElectionRows.end(connection, proposalId, null);
+                }
+                return true;
+            });
+        }
+        SortedMap<Integer, String> parts =
+                primary.call(connection -> SecretElectionRows.decryptions(connection, proposalId));
+        parts.put(SecretElection.SERVER, "");
+        Trustees trustees = Trustees.check(stored.trustees());
+        if (!trustees.areEnough(parts.keySet())) {
+            return false;
+        }
+        Election election = Election.parse(stored.election());
+        EncryptedTally tally =
+                EncryptedTally.parse(
+                        election,
+                        added,
+                        primary.call(connection -> TallyRows.running(connection, box)).total());
+        // Without keys, another instance has just finished.
+        primary.call(connection -> SecretElectionRows.sealedKeys(connection, proposalId))
+                .ifPresent(sealed -> {
+                    String own =
+                            PartialDecryption.make(
+                                    election, tally, seal.open(proposalId, sealed).serverKey());
+                    parts.put(SecretElection.SERVER, own);
+                    publish(box, status, tally, totals(election, trustees, tally, parts), own);
+                });
+        return true;
+    }
+
+    private static Optional<Ruling> sealed(Connection connection, Box box) throws SQLException {
+        return SealedDecision.of(
+                box.rules(),
+                box.choices().size(),
+                TallyRows.running(connection, box).total(),
+                EligibleRows.find(connection, box));
+    }
+
+    private String addUp(Box box, SecretElection stored, boolean needsTrustees) {
+        UUID proposalId = box.proposalId();
+        PublicDataFile.Added added = new PublicDataFile(box, stored, primary::call).addUp();
+        UUID groupId = stored.groupId();
+        Optional<TrusteeGroup> group =
+                groupId == null || !needsTrustees
+                        ? Optional.empty()
+                        : primary.call(
+                                connection -> TrusteeRows.find(connection, box.spaceId(), groupId));
+        return primary.transact(connection -> {
+            if (SecretElectionRows.storeTally(connection, proposalId, added.tally())) {
+                LogRecordRows.append(
+                        connection,
+                        new VoteRecord(VoteRecord.Kind.SECRET_TALLY, proposalId)
+                                .with("tallyHash", added.hash()));
+                group.ifPresent(found ->
+                        outbox.append(
+                                TrusteesNeeded.TYPE,
+                                proposalId,
+                                new TrusteesNeeded(
+                                        box.spaceId(),
+                                        TrusteesNeeded.Task.OPEN,
+                                        found.userIds(),
+                                        proposalId)));
+            }
+            return added.tally();
+        });
+    }
+
+    private static List<BigInteger> totals(
+            Election election,
+            Trustees trustees,
+            EncryptedTally tally,
+            Map<Integer, String> parts) {
+        Map<Integer, PartialDecryption> checked = new HashMap<>();
+        parts.forEach((owner, text) ->
+                checked.put(
+                        owner,
+                        PartialDecryption.check(election, tally, trustees.keyOf(owner), text)));
+        DiscreteLog search = new DiscreteLog(tally.cast().weight());
+        return trustees.decrypt(tally, checked).stream().map(search::of).toList();
+    }
+
+    private void publish(
+            Box box, BoxStatus status, EncryptedTally tally, List<BigInteger> totals, String own) {
+        primary.transact(connection -> {
+            boolean published =
+                    results.publish(
+                            connection,
+                            box,
+                            status,
+                            eligible ->
+                                    Ruling.counted(
+                                            box.decideSecret(totals, tally.cast(), eligible)));
+            if (published) {
+                SecretElectionRows.addDecryption(
+                        connection, box.proposalId(), SecretElection.SERVER, own);
+                SecretElectionRows.end(connection, box.proposalId(), totals);
+            }
+            return published;
+        });
+    }
+}

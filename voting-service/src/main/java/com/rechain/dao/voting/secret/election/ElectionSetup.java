@@ -1,0 +1,135 @@
+package com.rechain.dao.voting.secret.election;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.tally.secret.trustee.Trustees;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.secret.trustee.TrusteeGroup;
+import com.rechain.dao.voting.secret.trustee.TrusteeRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.sql.Connection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Makes the election of a secret vote: fresh keys, and a credential for each voter. */
+@ApplicationScoped
+public class ElectionSetup {
+    private static final int OPEN_WITHIN_DAYS = 14;
+
+    private final Primary primary;
+    private final KeySeal seal;
+
+    private final UserServiceClient users;
+
+    ElectionSetup(Primary primary, KeySeal seal, UserServiceClient users) {
+        this.users = users;
+        this.primary = primary;
+        this.seal = seal;
+    }
+
+    /** An election that is not stored yet. */
+    public final class Prepared {
+        private final Box box;
+        private final ElectionKeys keys = ElectionKeys.random();
+        private final MessageDigest credentials = sha256();
+
+        private Prepared(Box box) {
+            this.box = box;
+        }
+
+        /** The credentials of the next voters. All must be asked for once, sorted by id. */
+        public List<CredentialRows.Listed> credentials(List<UUID> voterIds) {
+            String uuid = box.secretVote().uuid();
+            List<CredentialRows.Listed> listed =
+                    voterIds.stream()
+                            .map(id ->
+                                    new CredentialRows.Listed(
+                                            id, keys.credential(id).publicIn(uuid).toString()))
+                            .toList();
+            listed.forEach(one -> credentials.update((one.line() + "\n").getBytes(US_ASCII)));
+            return listed;
+        }
+
+        /**
+         * Takes the trustees that the space has now. The result belongs in the transaction that
+         * opens the box.
+         */
+        public SqlFunction<Connection, SecretElection> complete(String electorateRoot) {
+            Optional<TrusteeGroup> group = trustees(box);
+            String trustees =
+                    Trustees.write(
+                            keys.serverKey(), group.map(TrusteeGroup::parameters).orElse(null));
+            Election election =
+                    box.secretVote().election(electorateRoot, Trustees.check(trustees).key());
+            SecretElection row =
+                    new SecretElection(
+                            box.proposalId(),
+                            election.text(),
+                            trustees,
+                            group.map(TrusteeGroup::id).orElse(null),
+                            OPEN_WITHIN_DAYS,
+                            null,
+                            null);
+            VoteRecord record =
+                    new VoteRecord(VoteRecord.Kind.SECRET_SETUP, box.proposalId())
+                            .with("electionHash", Sha256.hex(election.text()))
+                            .with("trusteesHash", Sha256.hex(trustees))
+                            .with("credentialsHash", HexFormat.of().formatHex(credentials.digest()))
+                            .withAll(
+                                    "trusteeIds",
+                                    group.stream()
+                                            .flatMap(found -> found.userIds().stream())
+                                            .map(UUID::toString)
+                                            .toList())
+                            .with("openWithinDays", OPEN_WITHIN_DAYS);
+            return connection -> {
+                SecretElectionRows.add(
+                        connection, row, seal.seal(box.proposalId(), keys), box.startsAt());
+                LogRecordRows.append(connection, record);
+                return row;
+            };
+        }
+    }
+
+    /** Whether enough of the space's trustees are still members, if it has any. */
+    public boolean canBeOpened(Box box) {
+        return trustees(box)
+                .map(group ->
+                        group.userIds().stream()
+                                        .filter(id ->
+                                                !(users.membership(box.spaceId(), id)
+                                                        instanceof Membership.NotMember))
+                                        .count()
+                                >= group.threshold())
+                .orElse(true);
+    }
+
+    private Optional<TrusteeGroup> trustees(Box box) {
+        return primary.call(connection ->
+                TrusteeRows.newest(connection, box.spaceId(), TrusteeGroup.State.READY));
+    }
+
+    public Prepared prepare(Box box) {
+        return new Prepared(box);
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package com.rechain.dao.voting.secret.election;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.runtime.InternalConfig;
+import com.rechain.dao.tally.json.Sha256;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Encrypts the keys of elections under a setting, so that no database or backup has them. */
+@ApplicationScoped
+public class KeySeal {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int NONCE = 12;
+    private static final int BITS = 256;
+
+    private final List<SecretKeySpec> seals;
+
+    KeySeal(SecretBallotConfig config, InternalConfig internal) {
+        seals =
+                Stream.concat(
+                                config.secrets().orElse(List.of()).stream(),
+                                Stream.of(internal.secret().orElse("")))
+                        .map(secret ->
+                                new SecretKeySpec(
+                                        Sha256.of(
+                                                ("dao-secret-ballots\n" + secret).getBytes(UTF_8)),
+                                        "AES"))
+                        .toList();
+    }
+
+    byte[] seal(UUID proposalId, ElectionKeys keys) {
+        byte[] nonce = new byte[NONCE];
+        RANDOM.nextBytes(nonce);
+        byte[] both = keys.serverKey().shiftLeft(BITS).or(keys.ofCredentials()).toByteArray();
+        byte[] sealed =
+                apply(Cipher.ENCRYPT_MODE, seals.getFirst(), proposalId, nonce, both).orElseThrow();
+        return ByteBuffer.allocate(NONCE + sealed.length).put(nonce).put(sealed).array();
+    }
+
+    /**
+     * @throws IllegalStateException if no configured secret has sealed them
+     */
+    public ElectionKeys open(UUID proposalId, byte[] stored) {
+        byte[] nonce = Arrays.copyOf(stored, NONCE);
+        byte[] sealed = Arrays.copyOfRange(stored, NONCE, stored.length);
+        BigInteger both =
+                seals.stream()
+                        .flatMap(seal ->
+                                apply(Cipher.DECRYPT_MODE, seal, proposalId, nonce, sealed)
+                                        .stream())
+                        .map(BigInteger::new)
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalStateException(
+                                        "The keys of the secret vote "
+                                                + proposalId
+                                                + " are stored under a secret that is not configured. Add the earlier one to DAO_SECRET_BALLOTS_SECRETS."));
+        return new ElectionKeys(both.shiftRight(BITS), both.mod(BigInteger.ONE.shiftLeft(BITS)));
+    }
+
+    private static Optional<byte[]> apply(
+            int mode, SecretKeySpec seal, UUID proposalId, byte[] nonce, byte[] input) {
+        try {
+            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            cipher.init(mode, seal, new GCMParameterSpec(128, nonce));
+            cipher.updateAAD(Ids.toBytes(proposalId));
+            return Optional.of(cipher.doFinal(input));
+        } catch (GeneralSecurityException _) {
+            return Optional.empty();
+        }
+    }
+}

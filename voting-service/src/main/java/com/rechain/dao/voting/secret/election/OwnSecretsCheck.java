@@ -1,0 +1,50 @@
+package com.rechain.dao.voting.secret.election;
+
+import com.rechain.dao.platform.runtime.production.ProductionCheck;
+import com.rechain.dao.voting.log.PublicLogConfig;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks the secrets of the log and of secret votes. A short one could be guessed from /log/keys.
+ */
+@ApplicationScoped
+class OwnSecretsCheck implements ProductionCheck {
+    private static final int SHORTEST = 24;
+
+    private final PublicLogConfig log;
+    private final SecretBallotConfig ballots;
+
+    OwnSecretsCheck(PublicLogConfig log, SecretBallotConfig ballots) {
+        this.log = log;
+        this.ballots = ballots;
+    }
+
+    @Override
+    public List<Finding> findings() {
+        return Stream.concat(
+                        check("DAO_PUBLIC_LOG_SECRET", log.secret(), "sign the public log")
+                                .stream(),
+                        check(
+                                "DAO_SECRET_BALLOTS_SECRETS",
+                                ballots.secrets().map(List::getFirst),
+                                "open the keys of secret votes")
+                                .stream())
+                .toList();
+    }
+
+    static Optional<Finding> check(String name, Optional<String> secret, String power) {
+        if (secret.isEmpty()) {
+            return Optional.of(
+                    Finding.warn(
+                            name
+                                    + " is not set, so the internal secret, which all services have, can "
+                                    + power
+                                    + ". See docs/runbooks/public-log.md#own-secrets"));
+        }
+        return secret.filter(text -> text.length() < SHORTEST)
+                .map(_ -> Finding.stop(name + " must have at least " + SHORTEST + " characters"));
+    }
+}

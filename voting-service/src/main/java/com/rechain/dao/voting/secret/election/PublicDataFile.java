@@ -1,0 +1,105 @@
+package com.rechain.dao.voting.secret.election;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.secret.Election;
+import com.rechain.dao.tally.secret.EncryptedBallot;
+import com.rechain.dao.tally.secret.EncryptedTally;
+import com.rechain.dao.tally.secret.archive.PublicDataWriter;
+import com.rechain.dao.voting.box.Box;
+import java.io.OutputStream;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Writes the public data of a closed secret vote, {@code election.bel}, from its rows. */
+public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
+    /** A checked ballot is compact, and names its credential within these first characters. */
+    private static final int HEAD = 256;
+
+    private static final Pattern CREDENTIAL = Pattern.compile("\"credential\":\"([0-9a-f]{64})\"");
+
+    /** Runs each query by itself, so that no connection is kept. */
+    public interface Reads {
+        <T> T read(SqlFunction<Connection, T> query);
+    }
+
+    /**
+     * The encrypted totals.
+     *
+     * @param hash covers them and all ballots
+     */
+    public record Added(String tally, String hash) {}
+
+    /** Adds the ballots up. Their proofs were checked when they were cast. */
+    public Added addUp() {
+        Election election = Election.parse(stored.election());
+        PublicDataWriter writer =
+                begin(OutputStream.nullOutputStream(), election, new ArrayList<>());
+        EncryptedTally tally = EncryptedTally.empty(election);
+        for (SecretBallotRows.Counted ballot :
+                (Iterable<SecretBallotRows.Counted>) ballots(Integer.MAX_VALUE)::iterator) {
+            writer.ballot(ballot.text());
+            tally =
+                    tally.plus(
+                            EncryptedTally.of(
+                                    EncryptedBallot.readChecked(ballot.text()), ballot.weight()));
+        }
+        String text = tally.text(election);
+        return new Added(text, writer.close(text, tally.cast()));
+    }
+
+    /** The ballots must be added up. Decryptions are written only with the result. */
+    public void write(OutputStream out) {
+        Election election = Election.parse(stored.election());
+        List<Count> counts = new ArrayList<>();
+        PublicDataWriter writer = begin(out, election, counts);
+        ballots(Integer.MAX_VALUE).forEach(ballot -> writer.ballot(ballot.text()));
+        writer.close(
+                Objects.requireNonNull(stored.tally()),
+                counts.stream().reduce(Count.ZERO, Count::plus));
+        List<BigInteger> totals = stored.totals();
+        if (totals != null) {
+            reads.read(connection -> SecretElectionRows.decryptions(connection, box.proposalId()))
+                    .forEach(writer::decryption);
+            writer.result(election, totals);
+        }
+    }
+
+    /** Weights are final only now, so the credentials are those of the ballots that count. */
+    private PublicDataWriter begin(OutputStream out, Election election, List<Count> counts) {
+        SortedMap<String, BigInteger> weights = new TreeMap<>();
+        ballots(HEAD)
+                .forEach(ballot -> {
+                    Matcher credential = CREDENTIAL.matcher(ballot.text());
+                    weights.put(credential.find() ? credential.group(1) : "", ballot.weight());
+                    counts.add(Count.ofOne(ballot.weight()));
+                });
+        return new PublicDataWriter(out, box.startsAt(), election, stored.trustees(), weights);
+    }
+
+    private Stream<SecretBallotRows.Counted> ballots(int length) {
+        return Stream.iterate(
+                        page(Ids.BEFORE_ALL, length),
+                        page -> !page.isEmpty(),
+                        page ->
+                                page.size() < SecretBallotRows.PAGE
+                                        ? List.of()
+                                        : page(page.getLast().voterId(), length))
+                .flatMap(List::stream);
+    }
+
+    private List<SecretBallotRows.Counted> page(UUID after, int length) {
+        return reads.read(connection ->
+                SecretBallotRows.counted(connection, box.proposalId(), after, length));
+    }
+}

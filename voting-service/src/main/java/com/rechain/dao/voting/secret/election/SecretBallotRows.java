@@ -1,0 +1,75 @@
+package com.rechain.dao.voting.secret.election;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.ws.rs.PUT;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+
+/** The SQL of encrypted ballots. */
+public final class SecretBallotRows {
+    static final int PAGE = 200;
+
+    private static final String PUT =
+            "INSERT INTO secret_ballot (proposal_id, voter_id, ballot) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE ballot = VALUES(ballot)";
+    private static final String HISTORY =
+            "SELECT MAX(CASE WHEN choice = ? THEN revision END), MAX(revision) FROM ballot_revision WHERE proposal_id = ? AND voter_id = ?";
+    private static final String COUNTED =
+            """
+            SELECT ballot.voter_id, ballot.weight, LEFT(secret.ballot, ?)
+            FROM ballot FORCE INDEX (PRIMARY)
+                STRAIGHT_JOIN secret_ballot secret ON secret.proposal_id = ballot.proposal_id AND secret.voter_id = ballot.voter_id
+            WHERE ballot.proposal_id = ? AND ballot.voter_id > ? AND ballot.weight > 0 ORDER BY ballot.voter_id LIMIT ?\
+            """;
+
+    private SecretBallotRows() {}
+
+    /** Whether a voter has sent a ballot before. */
+    public enum Seen {
+        NEVER,
+        CURRENT,
+        REPLACED
+    }
+
+    /** A ballot that counts, with the weight that it has now. */
+    record Counted(UUID voterId, BigInteger weight, String text) {}
+
+    /** The statement that stores a voter's ballot in place of the one before. */
+    public static Sql putting(UUID proposalId, UUID voterId, String ballot) {
+        return Sql.of(PUT).with(proposalId, voterId, ballot);
+    }
+
+    public static Seen seen(Connection connection, UUID proposalId, UUID voterId, String choice)
+            throws SQLException {
+        return Sql.of(HISTORY)
+                .with(choice, proposalId, voterId)
+                .first(
+                        connection,
+                        row -> {
+                            int revision = row.getInt(1);
+                            return revision == 0
+                                    ? Seen.NEVER
+                                    : revision == row.getInt(2) ? Seen.CURRENT : Seen.REPLACED;
+                        })
+                .orElse(Seen.NEVER);
+    }
+
+    /**
+     * @param length how much of each text is read
+     */
+    static List<Counted> counted(Connection connection, UUID proposalId, UUID after, int length)
+            throws SQLException {
+        return Sql.of(COUNTED)
+                .with(length, proposalId, after, PAGE)
+                .list(
+                        connection,
+                        row ->
+                                new Counted(
+                                        Columns.id(row, 1),
+                                        Columns.number(row, 2),
+                                        row.getString(3)));
+    }
+}

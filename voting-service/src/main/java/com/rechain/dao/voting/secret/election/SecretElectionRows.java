@@ -1,0 +1,173 @@
+package com.rechain.dao.voting.secret.election;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The SQL of elections and their partial decryptions. */
+public final class SecretElectionRows {
+    private static final String ADD =
+            """
+            INSERT INTO secret_election (proposal_id, election, trustees, group_id, open_within_days, sealed_keys, due_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?)\
+            """;
+    private static final String FIND =
+            "SELECT election, trustees, group_id, open_within_days, tally, totals FROM secret_election WHERE proposal_id = ?";
+    private static final String KEYS =
+            "SELECT sealed_keys FROM secret_election WHERE proposal_id = ? AND sealed_keys IS NOT NULL";
+    private static final String DUE =
+            "SELECT proposal_id FROM secret_election WHERE due_at <= ? ORDER BY due_at LIMIT 50";
+    private static final String ANY_DUE = "SELECT 1 FROM secret_election WHERE due_at <= ?";
+    private static final String CHECKING =
+            "UPDATE secret_election SET checking_until = ? WHERE proposal_id = ?";
+    private static final String IS_CHECKING =
+            "SELECT 1 FROM secret_election WHERE proposal_id = ? AND checking_until > ?";
+    private static final String CLAIM =
+            "UPDATE secret_election SET due_at = ? WHERE proposal_id = ? AND due_at <= ?";
+    private static final String RELEASE =
+            "UPDATE secret_election SET due_at = ? WHERE proposal_id = ? AND due_at = ?";
+    private static final String WAKE =
+            "UPDATE secret_election SET due_at = ? WHERE proposal_id = ? AND due_at IS NOT NULL";
+    private static final String TALLY =
+            "UPDATE secret_election SET tally = ? WHERE proposal_id = ? AND tally IS NULL";
+    private static final String END =
+            "UPDATE secret_election SET totals = ?, sealed_keys = NULL, due_at = NULL WHERE proposal_id = ? AND due_at IS NOT NULL";
+    private static final String ADD_DECRYPTION =
+            "INSERT INTO secret_decryption (proposal_id, owner, decryption) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE owner = owner";
+    private static final String DECRYPTIONS =
+            "SELECT owner, decryption FROM secret_decryption WHERE proposal_id = ?";
+
+    private SecretElectionRows() {}
+
+    static void add(Connection connection, SecretElection row, byte[] sealedKeys, Instant due)
+            throws SQLException {
+        Sql.of(ADD)
+                .with(
+                        row.proposalId(),
+                        row.election(),
+                        row.trustees(),
+                        row.groupId(),
+                        row.openWithinDays(),
+                        sealedKeys,
+                        due)
+                .update(connection);
+    }
+
+    public static Optional<SecretElection> find(Connection connection, UUID proposalId)
+            throws SQLException {
+        return Sql.of(FIND)
+                .with(proposalId)
+                .first(
+                        connection,
+                        row ->
+                                new SecretElection(
+                                        proposalId,
+                                        row.getString(1),
+                                        row.getString(2),
+                                        Columns.idOrNull(row, 3),
+                                        row.getInt(4),
+                                        row.getString(5),
+                                        totals(row.getString(6))));
+    }
+
+    /** Empty before the vote opens, and after it has ended. */
+    public static Optional<byte[]> sealedKeys(Connection connection, UUID proposalId)
+            throws SQLException {
+        return Sql.of(KEYS).with(proposalId).first(connection, row -> row.getBytes(1));
+    }
+
+    public static List<UUID> due(Connection connection, Instant now) throws SQLException {
+        return Sql.of(DUE).with(now).list(connection, row -> Columns.id(row, 1));
+    }
+
+    /** Finds a row if {@link #due} would. */
+    public static List<Sql> anyDue(Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now));
+    }
+
+    /**
+     * Keeps the box open until then, for ballots that were received in time and wait for their
+     * check.
+     */
+    public static int noteChecking(Connection connection, UUID proposalId, Instant until)
+            throws SQLException {
+        return Sql.of(CHECKING).with(until, proposalId).update(connection);
+    }
+
+    /** Whether an instance still checks ballots of this vote. */
+    public static boolean isChecking(Connection connection, UUID proposalId, Instant now)
+            throws SQLException {
+        return Sql.of(IS_CHECKING).with(proposalId, now).first(connection, _ -> true).isPresent();
+    }
+
+    /** Keeps other instances away until then; returns false if one was quicker. */
+    public static boolean claim(Connection connection, UUID proposalId, Instant now, Instant until)
+            throws SQLException {
+        return Sql.of(CLAIM).with(until, proposalId, now).update(connection) == 1;
+    }
+
+    /** Ends a claim, unless the vote was woken since. */
+    public static int release(Connection connection, UUID proposalId, Instant until, Instant next)
+            throws SQLException {
+        return Sql.of(RELEASE).with(next, proposalId, until).update(connection);
+    }
+
+    public static int wake(Connection connection, UUID proposalId, Instant now)
+            throws SQLException {
+        return Sql.of(WAKE).with(now, proposalId).update(connection);
+    }
+
+    /** Returns false if it is stored already. */
+    public static boolean storeTally(Connection connection, UUID proposalId, String tally)
+            throws SQLException {
+        return Sql.of(TALLY).with(tally, proposalId).update(connection) == 1;
+    }
+
+    /**
+     * Deletes the keys.
+     *
+     * @param totals null for a vote that is never decrypted
+     */
+    public static int end(Connection connection, UUID proposalId, @Nullable List<BigInteger> totals)
+            throws SQLException {
+        String text =
+                totals == null
+                        ? null
+                        : totals.stream()
+                                .map(BigInteger::toString)
+                                .collect(Collectors.joining(","));
+        return Sql.of(END).with(text, proposalId).update(connection);
+    }
+
+    /** The first one of an owner stays. */
+    public static int addDecryption(Connection connection, UUID proposalId, int owner, String text)
+            throws SQLException {
+        return Sql.of(ADD_DECRYPTION).with(proposalId, owner, text).update(connection);
+    }
+
+    public static SortedMap<Integer, String> decryptions(Connection connection, UUID proposalId)
+            throws SQLException {
+        SortedMap<Integer, String> all = new TreeMap<>();
+        Sql.of(DECRYPTIONS)
+                .with(proposalId)
+                .list(connection, row -> Map.entry(row.getInt(1), row.getString(2)))
+                .forEach(one -> all.put(one.getKey(), one.getValue()));
+        return all;
+    }
+
+    private static @Nullable List<BigInteger> totals(@Nullable String text) {
+        return text == null ? null : Stream.of(text.split(",")).map(BigInteger::new).toList();
+    }
+}

@@ -1,0 +1,106 @@
+package com.rechain.dao.voting.secret.trustee;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.secret.trustee.Ceremony;
+import com.rechain.dao.tally.secret.trustee.Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The trustees that a space has named together.
+ *
+ * @param threshold how many must open a result
+ */
+public record TrusteeGroup(
+        UUID spaceId,
+        UUID id,
+        State state,
+        int threshold,
+        UUID namedBy,
+        Instant namedAt,
+        List<Trustee> trustees) {
+
+    /** Whether new votes use a group. */
+    public enum State {
+        FORMING,
+        READY,
+        RETIRED
+    }
+
+    /**
+     * The rounds of the ceremony. Each begins when all have sent their message of the one before.
+     */
+    @Schema(name = "CeremonyRound")
+    public enum Round {
+        CERTIFICATE,
+        POLYNOMIAL,
+        SHARE
+    }
+
+    /**
+     * @param seat from 1
+     * @param sent the messages so far, by rounds
+     */
+    public record Trustee(int seat, UUID userId, List<String> sent, @Nullable Instant sentAt) {
+        public String encryptedShare() {
+            return Messages.parse(sent.get(Round.SHARE.ordinal())).path("private_key").asText();
+        }
+
+        boolean hasSent(Round round) {
+            return sent.size() > round.ordinal();
+        }
+    }
+
+    public List<UUID> userIds() {
+        return trustees.stream().map(Trustee::userId).toList();
+    }
+
+    public Optional<Trustee> trustee(UUID userId) {
+        return trustees.stream().filter(one -> one.userId.equals(userId)).findFirst();
+    }
+
+    /** What an election publishes of the group, once its ceremony is over. */
+    public String parameters() {
+        return ceremony().parameters(parsed(Round.POLYNOMIAL), parsed(Round.SHARE)).toString();
+    }
+
+    /** Empty when the ceremony is over. */
+    Optional<Round> round() {
+        return Stream.of(Round.values()).filter(round -> messages(round).isEmpty()).findFirst();
+    }
+
+    /** The messages of a round, by seats; none until it is complete. */
+    List<String> messages(Round round) {
+        return trustees.stream().allMatch(one -> one.hasSent(round))
+                ? trustees.stream().map(one -> one.sent.get(round.ordinal())).toList()
+                : List.of();
+    }
+
+    /**
+     * @throws BrokenException if it is not what this trustee must send in that round
+     */
+    void check(Trustee sender, Round round, String message) {
+        JsonNode json = Messages.parse(message);
+        switch (round) {
+            case CERTIFICATE ->
+                    Certificate.check(
+                            json, new Certificate.Seat(trustees.size(), threshold, sender.seat));
+            case POLYNOMIAL -> ceremony().checkPolynomial(sender.seat, json);
+            case SHARE -> ceremony().checkShare(sender.seat, json, parsed(Round.POLYNOMIAL));
+        }
+    }
+
+    private Ceremony ceremony() {
+        return Ceremony.of(threshold, parsed(Round.CERTIFICATE));
+    }
+
+    private List<JsonNode> parsed(Round round) {
+        return messages(round).stream().map(Messages::parse).toList();
+    }
+}

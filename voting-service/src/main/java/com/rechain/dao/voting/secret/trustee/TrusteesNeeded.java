@@ -1,0 +1,26 @@
+package com.rechain.dao.voting.secret.trustee;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The payload of trustees.needed.v1.
+ *
+ * @param proposalId the vote whose result they open
+ */
+public record TrusteesNeeded(
+        UUID spaceId,
+        Task task,
+        List<UUID> userIds,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID proposalId) {
+    public static final String TYPE = "trustees.needed.v1";
+
+    /** What the trustees are to do. */
+    public enum Task {
+        BEGIN,
+        CONTINUE,
+        OPEN
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * What voting needs to know about spaces and their members, from the events and the internal API of
- * user-service.
- */
-@NullMarked
-package com.rechain.dao.voting.space;
-
-import org.jspecify.annotations.NullMarked;

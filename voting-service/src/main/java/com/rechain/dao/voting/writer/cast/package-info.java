@@ -1,8 +1,0 @@
-/**
- * What goes into the writer and what comes out: the ballot that a voter casts, its outcome and its
- * receipt.
- */
-@NullMarked
-package com.rechain.dao.voting.writer.cast;
-
-import org.jspecify.annotations.NullMarked;

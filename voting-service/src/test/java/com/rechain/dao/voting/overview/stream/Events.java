@@ -1,0 +1,17 @@
+package com.rechain.dao.voting.overview.stream;
+
+import io.vertx.core.buffer.Buffer;
+
+/** Makes events for tests. */
+final class Events {
+    private Events() {}
+
+    /** An event whose bytes are its id. */
+    static TallyEvent event(long number, String id) {
+        return new TallyEvent(id, number, number, Buffer.buffer(id), false);
+    }
+
+    static TallyEvent last(long number, String id) {
+        return new TallyEvent(id, number, number, Buffer.buffer(id), true);
+    }
+}
