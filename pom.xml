@@ -18,6 +18,9 @@
     </licenses>
 
     <modules>
+        <module>tally/counting</module>
+        <module>tally/proofs</module>
+        <module>tally/verifier</module>
         <module>tally</module>
         <module>platform/core</module>
         <module>platform/service</module>
@@ -196,6 +199,21 @@
             <dependency>
                 <groupId>com.rechain.dao</groupId>
                 <artifactId>tally</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.rechain.dao</groupId>
+                <artifactId>tally-counting</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.rechain.dao</groupId>
+                <artifactId>tally-proofs</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.rechain.dao</groupId>
+                <artifactId>tally-verifier</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -741,6 +759,48 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Active in each service. None ships the verifier, and the curve library needs the property below. -->
+            <id>service</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/src/main/resources/application.properties</exists>
+                </file>
+            </activation>
+            <properties>
+                <allowed.curve.library>none</allowed.curve.library>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>only-the-needed-parts-of-tally</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <bannedDependencies>
+                                            <message>A service depends only on the parts of tally that it uses: see tally/README.md.</message>
+                                            <excludes>
+                                                <exclude>com.rechain.dao:tally-verifier:*:*:compile</exclude>
+                                                <exclude>com.rechain.dao:tally-verifier:*:*:runtime</exclude>
+                                                <exclude>cafe.cryptography</exclude>
+                                            </excludes>
+                                            <includes>
+                                                <include>${allowed.curve.library}</include>
+                                            </includes>
+                                        </bannedDependencies>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- Runs integration tests on what an earlier build has compiled, checked and packaged: ./dao test does so. -->
             <id>built</id>

@@ -75,7 +75,7 @@
         <dependency>
             <!-- Counts the votes of the demo. -->
             <groupId>com.rechain.dao</groupId>
-            <artifactId>tally</artifactId>
+            <artifactId>tally-counting</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -29,7 +29,7 @@
         </dependency>
         <dependency>
             <groupId>com.rechain.dao</groupId>
-            <artifactId>tally</artifactId>
+            <artifactId>tally-counting</artifactId>
         </dependency>
         <dependency>
             <groupId>io.quarkus</groupId>

@@ -25,7 +25,21 @@
         </dependency>
         <dependency>
             <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-counting</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-proofs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-verifier</artifactId>
+        </dependency>
+        <dependency>
+            <!-- Built first, because a benchmark runs its dao-verify.jar. -->
+            <groupId>com.rechain.dao</groupId>
             <artifactId>tally</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>

@@ -11,24 +11,20 @@
     </parent>
 
     <artifactId>tally</artifactId>
-    <description>Voting systems, outcome rules, canonical JSON and Merkle trees: plain Java, exact, no framework.</description>
+    <description>Brings counting, proofs and the verifier together, and packs them into dao-verify.jar.</description>
 
     <dependencies>
         <dependency>
-            <groupId>org.jspecify</groupId>
-            <artifactId>jspecify</artifactId>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-counting</artifactId>
         </dependency>
         <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-proofs</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.github.erdtman</groupId>
-            <artifactId>java-json-canonicalization</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>cafe.cryptography</groupId>
-            <artifactId>curve25519-elisabeth</artifactId>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-verifier</artifactId>
         </dependency>
 
         <dependency>
@@ -41,28 +37,15 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
-        <dependency>
-            <groupId>com.networknt</groupId>
-            <artifactId>json-schema-validator</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>net.jqwik</groupId>
-            <artifactId>jqwik</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
+
+    <properties>
+        <!-- This module passes its dependencies on, and has no code that uses them. -->
+        <mdep.analyze.skip>true</mdep.analyze.skip>
+    </properties>
 
     <build>
         <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <!-- The services' log manager is no part of this library. -->
-                    <systemPropertyVariables combine.self="override"/>
-                </configuration>
-            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
@@ -99,6 +82,7 @@
                                     <excludes>
                                         <exclude>**/module-info.class</exclude>
                                         <exclude>META-INF/MANIFEST.MF</exclude>
+                                        <exclude>META-INF/jandex.idx</exclude>
                                     </excludes>
                                 </filter>
                             </filters>
@@ -113,10 +97,6 @@
                         </configuration>
                     </execution>
                 </executions>
-            </plugin>
-            <plugin>
-                <groupId>io.smallrye</groupId>
-                <artifactId>jandex-maven-plugin</artifactId>
             </plugin>
         </plugins>
     </build>

@@ -20,7 +20,7 @@
     <dependencies>
         <dependency>
             <groupId>com.rechain.dao</groupId>
-            <artifactId>tally</artifactId>
+            <artifactId>tally-counting</artifactId>
         </dependency>
         <dependency>
             <groupId>com.rechain.dao</groupId>

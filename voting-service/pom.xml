@@ -15,6 +15,8 @@
 
     <properties>
         <log.manager>org.jboss.logmanager.LogManager</log.manager>
+        <!-- Checks and adds up secret ballots. -->
+        <allowed.curve.library>cafe.cryptography</allowed.curve.library>
     </properties>
 
     <dependencies>
@@ -29,7 +31,16 @@
         </dependency>
         <dependency>
             <groupId>com.rechain.dao</groupId>
-            <artifactId>tally</artifactId>
+            <artifactId>tally-counting</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-proofs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-verifier</artifactId>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <!-- Signs receipts. -->

@@ -9,7 +9,7 @@ export const PRESETS = rules.preset.enum;
 
 export function vector(file) {
   return JSON.parse(
-    readFileSync(new URL(`../../tally/src/test/resources/vectors/${file}.json`, import.meta.url), "utf8"),
+    readFileSync(new URL(`../../tally/verifier/src/test/resources/vectors/${file}.json`, import.meta.url), "utf8"),
   );
 }
 

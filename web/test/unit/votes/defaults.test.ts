@@ -10,7 +10,7 @@ import { PRESETS } from "../../../src/rules/presets";
 import { votingSentences } from "../../../src/rules/voting-sentences";
 import { SYSTEMS } from "../../vote-fixtures.mjs";
 
-const FILE = new URL("../../../../tally/src/test/resources/default-rules.json", import.meta.url);
+const FILE = new URL("../../../../tally/counting/src/test/resources/default-rules.json", import.meta.url);
 const { systems, basicPresets } = JSON.parse(readFileSync(FILE, "utf8"));
 
 it("has the defaults of each voting system", () => {

@@ -6,7 +6,7 @@ import { decidedBy } from "../../../src/count/decided-by";
 import { withDefaultRules } from "../../../src/count/defaults";
 import { emptySeats } from "../../../src/count/empty-seats";
 
-const FILE = new URL("../../../../tally/src/test/resources/elections.json", import.meta.url);
+const FILE = new URL("../../../../tally/verifier/src/test/resources/elections.json", import.meta.url);
 
 it.each(JSON.parse(readFileSync(FILE, "utf8")))("$name", ({ vote, result }) => {
   const { system } = vote.rules;

@@ -2,7 +2,9 @@ package com.rechain.dao.tally;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.rules.Provisions;
+import com.rechain.dao.tally.verify.VerifyMain;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -12,6 +14,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -93,13 +96,21 @@ class ReleasedTypesTest {
     }
 
     private static List<String> classNames() throws Exception {
-        Path classes =
-                Path.of(
-                        Provisions.class
-                                .getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                                .toURI());
+        List<String> names = new ArrayList<>();
+        for (Class<?> type : List.of(Provisions.class, MerkleTree.class, VerifyMain.class)) {
+            Path module = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+            if (Files.isDirectory(module)) {
+                names.addAll(classNames(module));
+            } else {
+                try (FileSystem jar = FileSystems.newFileSystem(module)) {
+                    names.addAll(classNames(jar.getPath("/")));
+                }
+            }
+        }
+        return names;
+    }
+
+    private static List<String> classNames(Path classes) throws IOException {
         try (Stream<Path> files = Files.walk(classes)) {
             return files.map(file -> classes.relativize(file).toString())
                     .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))

@@ -65,7 +65,7 @@ class CiRunTest {
         "gateway/Dockerfile, --compose --jib --sample",
         "perf/k6/vote.js, --tools; --lab --sample",
         "helm/rechain-dao/values.yaml web/src/main.tsx, --tools; --pages --sample",
-        "contracts/openapi/gateway.yaml tally/src/main/java/log/Tree.java, --strangers; --slow"
+        "contracts/openapi/gateway.yaml tally/proofs/src/main/java/log/Tree.java, --strangers; --slow"
     })
     void theChangedFilesChooseTheHeavyStep(String changed, String heavy) throws Exception {
         assertThat(run(104, changed, NO_TIME)).isZero();

@@ -242,7 +242,9 @@ class TestCommandTest {
     @Test
     void optionsForMavenGoToMaven() throws Exception {
         assertThat(test("-pl", "tally").output()).contains("a line of Maven");
-        assertThat(bin.resolve("runs")).content().endsWith(" verify -pl tally\n");
+        assertThat(bin.resolve("runs"))
+                .content()
+                .contains(" verify -pl tally,tally/counting,tally/proofs,tally/verifier ");
         assertThat(test("--java", "--integraton").exitCode()).isEqualTo(2);
     }
 

@@ -76,7 +76,7 @@ final class OfferedCommands {
     private static Set<String> quoted(String sources, String form) {
         Path path =
                 ProjectFiles.ROOT
-                        .resolve("tally/src/main/java/com/rechain/dao/tally")
+                        .resolve("tally/verifier/src/main/java/com/rechain/dao/tally")
                         .resolve(sources);
         return ProjectFiles.below(path, ".java").stream()
                 .flatMap(file ->
