@@ -6,7 +6,7 @@
 
     <groupId>com.rechain.dao</groupId>
     <artifactId>rechain-dao</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <name>REChain DAO</name>
     <description>A governance platform whose every result can be checked.</description>
@@ -45,6 +45,7 @@
     </modules>
 
     <properties>
+        <revision>0.4.0-SNAPSHOT</revision>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- Fixed so that two builds of one commit give the same bytes. -->

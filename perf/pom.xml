@@ -6,7 +6,7 @@
     <parent>
         <groupId>com.rechain.dao</groupId>
         <artifactId>rechain-dao</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
         <relativePath>../pom.xml</relativePath>
     </parent>
 
