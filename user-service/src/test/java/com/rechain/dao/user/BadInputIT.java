@@ -12,13 +12,10 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.security.SigningKey;
 import com.rechain.dao.test.security.TestTokens;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -34,9 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Invalid requests and forged tokens are refused with an explanation, and nothing is stored. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class BadInputIT {
     private static final String GOOD =

@@ -3,14 +3,11 @@ package com.rechain.dao.user;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.user.support.FreshReads;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.SpaceSettings;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.specification.RequestSpecification;
@@ -20,9 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** A private space does not exist for its former members. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class FormerMemberIT {
     private static final String SPACE = "/api/v1/spaces/{idOrSlug}";

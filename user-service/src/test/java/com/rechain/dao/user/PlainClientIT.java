@@ -6,14 +6,11 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.DelegatingMembers;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.SpaceSettings;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.util.Map;
@@ -22,9 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Clients that only send an access token read their own writes, even if the replica is behind. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class PlainClientIT {
     private static final String SPACE = "/api/v1/spaces/{id}";

@@ -8,10 +8,7 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -23,9 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** While the primary database is down, reads work and writes are refused. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class PrimaryDownIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration OUTAGE = Duration.ofSeconds(7);

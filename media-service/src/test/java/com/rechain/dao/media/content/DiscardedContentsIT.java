@@ -5,11 +5,6 @@ import static org.awaitility.Awaitility.await;
 import com.rechain.dao.media.store.FileStore;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -22,11 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Content that is not needed goes, whatever happens to the rest. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 class DiscardedContentsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     // Where files are if no folder is configured.

@@ -3,11 +3,6 @@ package com.rechain.dao.media.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.Collections;
@@ -22,11 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** Uploads to the same space wait for each other. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 class QuotasIT {
     @Inject Quotas quotas;
     @Inject Primary primary;

@@ -7,13 +7,8 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.media.support.SamplePictures;
 import com.rechain.dao.media.support.Uploader;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
@@ -25,11 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** People who are signed in get a PDF of what they send, within the limits. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 class PdfIT {
     private static final Map<String, ?> PARAGRAPH = Map.of("type", "PARAGRAPH", "text", "Accepted");
 

@@ -4,14 +4,9 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.domain.personaldata.AccountEventHandler;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.stored.PersonColumns;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -24,11 +19,6 @@ import org.junit.jupiter.api.Test;
  * fails these tests until both are done, or until it is named here as an exception.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 @SkippedInContainers
 class PersonColumnsIT {
     private static final Set<String> NOT_IN_THE_ARCHIVE =

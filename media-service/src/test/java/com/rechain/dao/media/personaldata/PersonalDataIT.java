@@ -8,14 +8,9 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.media.support.Events;
 import com.rechain.dao.media.support.SamplePictures;
 import com.rechain.dao.media.support.Uploader;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeProposalService;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import java.time.Duration;
@@ -24,11 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** People get the list of their files. A closed account leaves only what others still need. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 class PersonalDataIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

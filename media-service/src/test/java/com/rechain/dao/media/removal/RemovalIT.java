@@ -10,17 +10,12 @@ import com.rechain.dao.media.support.Events;
 import com.rechain.dao.media.support.SamplePictures;
 import com.rechain.dao.media.support.Uploader;
 import com.rechain.dao.platform.security.AccessTokenVerifier;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeProposalService;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.security.TestTokens;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
 import java.util.UUID;
@@ -30,11 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** People take back what they do not need; what moderators remove is gone for good. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 class RemovalIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -7,15 +7,10 @@ import static org.hamcrest.Matchers.equalTo;
 import com.rechain.dao.media.support.SampleDocuments;
 import com.rechain.dao.media.support.SamplePictures;
 import com.rechain.dao.media.support.Uploader;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.HttpStub;
 import com.rechain.dao.test.security.TestTokens;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import java.io.IOException;
@@ -33,11 +28,6 @@ import org.junit.jupiter.api.Test;
  * service goes on.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 class HostileFileIT {
     FakeUserService users;
 

@@ -6,13 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.rechain.dao.media.store.UploadParts;
 import com.rechain.dao.media.support.Parts;
 import com.rechain.dao.media.support.SamplePictures;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
@@ -27,11 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** An upload goes on where the network was lost. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 class PartialUploadIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -10,13 +10,8 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.media.support.SamplePictures;
 import com.rechain.dao.media.support.Uploader;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import java.math.BigInteger;
@@ -27,11 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Members upload pictures and documents, and everyone gets what is allowed. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "media"))
-@WithTestResource(FakeUserServiceResource.class)
-@WithTestResource(FakeProposalServiceResource.class)
 class UploadIT {
     FakeUserService users;
 

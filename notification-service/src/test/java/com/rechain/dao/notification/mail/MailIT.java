@@ -7,15 +7,11 @@ import static org.hamcrest.Matchers.equalTo;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.FakePlatform;
-import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.MockMailbox;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
@@ -31,10 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What mails say, to whom they go, and how to unsubscribe from them. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "notifications"))
-@WithTestResource(FakePlatformResource.class)
 @SkippedInContainers
 class MailIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -7,14 +7,10 @@ import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.MailQueue;
 import com.rechain.dao.notification.mail.queue.MailRequest;
 import com.rechain.dao.notification.support.FakePlatform;
-import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.SentMails;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -25,10 +21,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A warning about an account never says that it can be ignored, and leads to the next step. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "notifications"))
-@WithTestResource(FakePlatformResource.class)
 @SkippedInContainers
 class SecurityNoticeIT {
     private static final Map<String, String> PAGES =

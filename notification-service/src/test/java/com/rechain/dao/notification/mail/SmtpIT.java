@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.FakePlatform;
-import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SmtpServer;
 import com.rechain.dao.notification.support.SmtpServerResource;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.mail.MessagingException;
@@ -31,10 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mails as an SMTP server receives them, also after it was down. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "notifications"))
-@WithTestResource(FakePlatformResource.class)
 @WithTestResource(SmtpServerResource.class)
 @SkippedInContainers
 class SmtpIT {

@@ -7,19 +7,15 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.FakePlatform;
-import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.MockMailbox;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -33,10 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The mails about a vote: personal links, the confirmation of a ballot, the result, summaries. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "notifications"))
-@WithTestResource(FakePlatformResource.class)
 @SkippedInContainers
 class VoteMailIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

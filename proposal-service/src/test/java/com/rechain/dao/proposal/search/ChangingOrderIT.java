@@ -17,13 +17,9 @@ import static org.hamcrest.Matchers.equalTo;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.specification.RequestSpecification;
@@ -43,10 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lists show each proposal once, even if sort keys change while a user is turning pages. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 class ChangingOrderIT {
     private static final int PROPOSALS_LISTED = 8;
 

@@ -9,14 +9,10 @@ import static com.rechain.dao.proposal.Fixture.as;
 import static com.rechain.dao.proposal.Fixture.inDays;
 import static com.rechain.dao.proposal.Fixture.now;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
 import java.util.Map;
@@ -25,10 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Former members of a private space see none of its proposals. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class FormerMemberIT {
     private static final String REASON = "{\"reason\":\"It is not needed any more.\"}";

@@ -13,14 +13,10 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.util.Map;
@@ -32,10 +28,6 @@ import org.junit.jupiter.api.Test;
  * lags.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class PlainClientIT {
     BackingServices backing;

@@ -17,13 +17,9 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.config.DecoderConfig;
@@ -38,10 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** ETags, compression and caching of responses about proposals. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class ProposalResponsesIT {
     BackingServices backing;

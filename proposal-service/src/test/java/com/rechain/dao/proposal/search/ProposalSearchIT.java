@@ -19,12 +19,8 @@ import static org.hamcrest.Matchers.hasItem;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import java.sql.Connection;
@@ -42,10 +38,6 @@ import org.junit.jupiter.api.Test;
 
 /** Pages, orders, filters and full-text search of the list of proposals. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 class ProposalSearchIT {
     BackingServices backing;
     FakeUserService users;

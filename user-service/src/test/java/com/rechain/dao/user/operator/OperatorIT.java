@@ -12,14 +12,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.OpenApiDocument;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.PlatformOperator;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -37,9 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** Who operates the platform, and who does not. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class OperatorIT {
     private static final String OPERATORS = "/api/v1/operator/operators";

@@ -2,17 +2,13 @@ package com.rechain.dao.voting.casting;
 
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -23,10 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Ballots at the exact start and end of a vote, and in its last minutes. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class BallotWindowIT {
     FakeUserService users;

@@ -12,19 +12,15 @@ import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -39,10 +35,6 @@ import org.junit.jupiter.api.Test;
 
 /** An owner of 100 gives 60 % to a delegate without own weight and 25 % to one who has 5. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class DelegatedVoteIT {
     FakeUserService users;
     BackingServices backing;

@@ -12,16 +12,12 @@ import com.rechain.dao.tally.log.Tile;
 import com.rechain.dao.tally.note.InclusionProof;
 import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedReceipt;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.PublicLog;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -31,10 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** A voter gets from a signed receipt to its proof, and anyone reads the log by its tiles. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class LogIT {
     private static final String SIGNATURE = "Receipt-Signature";
 

@@ -7,10 +7,6 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.ShardSlot;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -25,10 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Expired rows are deleted from every shard, with a separate commit for each shard. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class PurgeIT {
     private static final int MORE_THAN_A_STEP = 2_100;
     private static final Instant LONG_AGO = Instant.parse("2001-02-03T04:05:06Z");

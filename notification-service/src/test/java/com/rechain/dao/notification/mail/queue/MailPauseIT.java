@@ -4,18 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.SmtpServer;
 import com.rechain.dao.notification.support.SmtpServerResource;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -35,10 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** The queue with one connection to a server that limits, refuses or keeps us waiting. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "notifications"))
-@WithTestResource(FakePlatformResource.class)
 @WithTestResource(SmtpServerResource.class)
 @SkippedInContainers
 class MailPauseIT {
@@ -51,7 +43,6 @@ class MailPauseIT {
     @Inject MailRateLimit gate;
     @Inject InvitationMailReports reports;
     @Inject MailConfig config;
-    @Inject ExpiredRows oldRows;
 
     @AfterEach
     void theServerTakesEverything() {
@@ -234,8 +225,7 @@ class MailPauseIT {
     private double pausedGauge() {
         MeterRegistry metrics = new SimpleMeterRegistry();
         MailQueue other =
-                new MailQueue(
-                        primary, rows, gate, reports, config, oldRows, metrics, Clock.systemUTC());
+                new MailQueue(primary, rows, gate, reports, config, metrics, Clock.systemUTC());
         other.measure();
         double value = metrics.get("dao.mail.paused").gauge().value();
         Reference.reachabilityFence(other);

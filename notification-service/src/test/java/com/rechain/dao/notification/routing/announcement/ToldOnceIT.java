@@ -6,14 +6,10 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.facts.recipient.RecipientPage;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.FakePlatform;
-import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.Inbox;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.math.BigInteger;
@@ -31,10 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * from the seed.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "notifications"))
-@WithTestResource(FakePlatformResource.class)
 @SkippedInContainers
 class ToldOnceIT {
     private static final int STEPS = 12;

@@ -8,18 +8,14 @@ import static org.hamcrest.Matchers.contains;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.FakePlatform;
-import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.MockMailbox;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -31,10 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** Invitees who count are told of a vote like members, by the link of their invitation. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "notifications"))
-@WithTestResource(FakePlatformResource.class)
 @SkippedInContainers
 class InviteeMailIT {
     BackingServices backing;

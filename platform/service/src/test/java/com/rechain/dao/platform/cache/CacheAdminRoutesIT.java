@@ -13,9 +13,6 @@ import com.rechain.dao.platform.cache.spec.Codec;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.time.Micros;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
@@ -31,9 +28,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class CacheAdminRoutesIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

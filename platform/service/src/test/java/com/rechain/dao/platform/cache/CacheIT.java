@@ -10,10 +10,7 @@ import com.rechain.dao.platform.cache.CachedThing.Caches;
 import com.rechain.dao.platform.cache.redis.RedisStore;
 import com.rechain.dao.platform.cache.spec.CacheEntry;
 import com.rechain.dao.platform.cache.spec.Loader;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import io.quarkus.redis.datasource.ReactiveRedisDataSource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.mutiny.redis.client.Redis;
 import jakarta.inject.Inject;
@@ -28,9 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the caches of two instances of a service that share one Redis. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class CacheIT {
     @Inject ReactiveRedisDataSource data;
     @Inject Redis redis;

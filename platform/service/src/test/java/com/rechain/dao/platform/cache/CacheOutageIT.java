@@ -9,11 +9,8 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.cache.CachedThing.Caches;
 import com.rechain.dao.platform.cache.redis.RedisStore;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.redis.datasource.ReactiveRedisDataSource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.mutiny.redis.client.Redis;
 import jakarta.inject.Inject;
@@ -25,9 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the caches of two instances while the Redis that they share is away. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class CacheOutageIT {
     BackingServices backing;
     @Inject ReactiveRedisDataSource data;

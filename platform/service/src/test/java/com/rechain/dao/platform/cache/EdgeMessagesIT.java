@@ -7,11 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.cache.redis.RedisStore;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import io.quarkus.redis.datasource.ReactiveRedisDataSource;
 import io.quarkus.redis.datasource.pubsub.ReactivePubSubCommands;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.mutiny.redis.client.Redis;
 import jakarta.inject.Inject;
@@ -23,9 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the gateway is told about changes. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class EdgeMessagesIT {
     BackingServices backing;
     @Inject ReactiveRedisDataSource data;

@@ -8,10 +8,8 @@ import com.rechain.dao.platform.cache.local.CacheStatistics;
 import com.rechain.dao.platform.cache.redis.RedisKeys;
 import com.rechain.dao.platform.cache.redis.SharedHotKeys;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.backing.embedded.RedisClusterResource;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.mutiny.redis.client.Redis;
@@ -25,9 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the caches on a Redis Cluster whose slots move and whose nodes fail. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 @WithTestResource(RedisClusterResource.class)
 @SkippedInContainers
 class RedisClusterIT {

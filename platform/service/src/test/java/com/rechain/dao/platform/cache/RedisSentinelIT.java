@@ -5,10 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.RedisSentinels;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.backing.embedded.RedisSentinelsResource;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.mutiny.redis.client.Redis;
@@ -19,9 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the caches on a Redis with failover. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 @WithTestResource(RedisSentinelsResource.class)
 @SkippedInContainers
 class RedisSentinelIT {

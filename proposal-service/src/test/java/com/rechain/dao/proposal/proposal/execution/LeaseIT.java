@@ -21,14 +21,10 @@ import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.proposal.proposal.execution.ExecutionService.Claim;
 import com.rechain.dao.proposal.proposal.execution.attempt.ActionResult;
 import com.rechain.dao.proposal.proposal.execution.attempt.LeasedAction;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import io.quarkus.scheduler.Scheduler;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -46,10 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lease between the transactions of an execution. The scheduler is paused here. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 class LeaseIT {
     private static final Duration LEASE = Duration.ofMinutes(1);
 

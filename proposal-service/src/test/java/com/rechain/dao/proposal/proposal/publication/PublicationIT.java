@@ -16,14 +16,10 @@ import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.tally.json.Sha256;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import java.time.Instant;
@@ -33,10 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** What voting-service gets if it asks for a publication before the event has arrived. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class PublicationIT {
     private static final String PATH = "/internal/v1/proposals/{id}/publication";

@@ -13,13 +13,9 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
 import java.time.Duration;
@@ -33,10 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** What notification-service learns of proposals that are older than itself. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class VoteSummaryIT {
     private static final String PATH = "/internal/v1/votes";

@@ -5,15 +5,12 @@ import static com.rechain.dao.proposal.Fixture.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.platform.background.schedule.RetentionScheduler;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -27,10 +24,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class SortKeyHistoryIT {
     private static final String COUNT =
@@ -38,7 +31,7 @@ class SortKeyHistoryIT {
 
     BackingServices backing;
     FakeUserService users;
-    @Inject SortKeyHistory history;
+    @Inject RetentionScheduler retentions;
     @Inject MovableClock clock;
 
     @AfterEach
@@ -55,10 +48,10 @@ class SortKeyHistoryIT {
         Instant published = Instant.now();
 
         clock.stopAt(published.plus(Duration.ofHours(23)));
-        history.purge();
+        retentions.purgeFrequent();
         int before = kept(id);
         clock.stopAt(published.plus(Duration.ofHours(25)));
-        history.purge();
+        retentions.purgeFrequent();
 
         assertThat(before).isEqualTo(1);
         assertThat(kept(id)).isZero();

@@ -3,11 +3,7 @@ package com.rechain.dao.proposal.proposal.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import io.agroal.api.AgroalDataSource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -34,10 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * it.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 class StatePredicateIT {
     private static final Instant START = Instant.parse("2031-03-01T12:00:00.000007Z");
     private static final Instant END = Instant.parse("2031-03-08T12:00:00.999999Z");

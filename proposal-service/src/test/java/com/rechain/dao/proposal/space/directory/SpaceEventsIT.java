@@ -16,13 +16,9 @@ import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.proposal.space.DirectoryLookup;
 import com.rechain.dao.proposal.space.SpaceReference;
 import com.rechain.dao.proposal.space.SpaceVisibility;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -34,10 +30,6 @@ import org.junit.jupiter.api.Test;
  * What this service knows about spaces: from events, and from user-service if an event is missing.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class SpaceEventsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -10,11 +10,8 @@ import static org.hamcrest.Matchers.not;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -25,9 +22,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class ProfileIT {
     BackingServices backing;
     @Inject HeartbeatMonitor monitor;

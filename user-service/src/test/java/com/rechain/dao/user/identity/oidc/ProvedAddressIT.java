@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.InternalApi;
@@ -17,7 +16,6 @@ import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.ProviderStub;
 import com.rechain.dao.user.support.signin.ProviderStubResource;
 import com.rechain.dao.user.support.signin.ProviderVisit;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -31,9 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An address that the provider has verified counts like one that was confirmed by a mail. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @WithTestResource(ProviderStubResource.class)
 @SkippedInContainers
 class ProvedAddressIT {

@@ -7,13 +7,11 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.ProviderStub;
 import com.rechain.dao.user.support.signin.ProviderStubResource;
 import com.rechain.dao.user.support.signin.ProviderVisit;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -23,9 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** The page that people come back to works on its own. Only its button signs them in. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @WithTestResource(ProviderStubResource.class)
 @SkippedInContainers
 class ProviderPageIT {

@@ -10,14 +10,12 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.ProviderStub;
 import com.rechain.dao.user.support.signin.ProviderStubResource;
 import com.rechain.dao.user.support.signin.ProviderVisit;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.Cookie;
@@ -36,9 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** People sign in with a provider, and only who has signed in there. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @WithTestResource(ProviderStubResource.class)
 @SkippedInContainers
 class ProviderSignInIT {

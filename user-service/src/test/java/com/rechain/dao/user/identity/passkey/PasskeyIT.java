@@ -10,12 +10,9 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.SoftAuthenticator;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -25,9 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** People register passkeys, name them and remove them. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class PasskeyIT {
     private static final String PASSKEYS = "/api/v1/auth/passkeys";

@@ -2,13 +2,10 @@ package com.rechain.dao.user.identity.personaldata;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.stored.PersonColumns;
 import com.rechain.dao.user.support.DelegatingMembers;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.Map;
@@ -20,9 +17,6 @@ import org.junit.jupiter.api.Test;
  * fails these tests until both are done, or until it is named here as an exception.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class PersonColumnsIT {
     /** Who decided something about another person or a space. */

@@ -10,14 +10,11 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.http.Header;
@@ -32,9 +29,6 @@ import org.junit.jupiter.api.Test;
  * The person who can read the mail of an account chooses its new password. Others learn nothing.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class ForgottenPasswordIT {
     private static final String NEXT = "notes upon the memoir by Menabrea";

@@ -5,11 +5,8 @@ import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -22,9 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** A confirmed mailbox has one account, whether its domain is written in Unicode or in Punycode. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class MailboxIT {
     private static final String UNICODE = "@müller.example";
     private static final String PUNYCODE = "@xn--mller-kva.example";

@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.hasSize;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
@@ -20,8 +19,6 @@ import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
 import com.rechain.dao.user.support.signin.PendingSignIn;
 import com.rechain.dao.user.support.signin.SoftAuthenticator;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
@@ -36,9 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** How people who have lost a second factor get in again, and how others do not. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class RecoveryIT {
     private static final String CODES = "/api/v1/auth/second-factors/recovery-codes";

@@ -2,10 +2,7 @@ package com.rechain.dao.user.identity.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManagerFactory;
@@ -14,9 +11,6 @@ import org.hibernate.query.spi.QueryInterpretationCache;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class QueryPlanCacheIT {
     private static final int TIMES = 20;
 

@@ -11,15 +11,12 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
 import com.rechain.dao.user.support.signin.PendingSignIn;
 import com.rechain.dao.user.support.signin.SoftAuthenticator;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -30,9 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** After the password, people with a second factor have to show it. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class SecondFactorIT {
     private static final String NEXT = "notes upon the memoir by Menabrea";

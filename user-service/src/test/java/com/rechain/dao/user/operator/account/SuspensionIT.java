@@ -14,15 +14,12 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.PlatformOperator;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -36,9 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Operators suspend and restore accounts, and the people concerned learn why. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class SuspensionIT {
     private static final String ACCOUNTS = "/api/v1/operator/accounts";
     private static final String SUSPENSION = ACCOUNTS + "/{id}/suspension";

@@ -10,14 +10,11 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.PlatformOperator;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import java.time.Instant;
@@ -29,9 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** A closed space can be read, but not grow. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class ClosedSpaceIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
     private static final String SPACES = "/api/v1/operator/spaces";

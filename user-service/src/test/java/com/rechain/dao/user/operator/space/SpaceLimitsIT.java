@@ -6,14 +6,11 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Parallel;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.PlatformOperator;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import java.time.Instant;
@@ -26,9 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Operators limit what a space can have, and each refusal names the limit. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class SpaceLimitsIT {
     private static final String LIMITS = "/api/v1/operator/spaces/{id}/limits";

@@ -10,14 +10,11 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.file.FileKey;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.SampleKeys;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.util.Collections;
@@ -28,9 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** People and spaces have pictures, and media-service learns which ones are in use. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class PicturesIT {
     private static final String ME = "/api/v1/users/me";
     private static final String SPACE = "/api/v1/spaces/{id}";

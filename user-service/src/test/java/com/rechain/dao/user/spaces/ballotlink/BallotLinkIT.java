@@ -9,17 +9,12 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.personaldata.FakeParts;
-import com.rechain.dao.user.identity.personaldata.FakePartsResource;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.TestResourceScope;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
@@ -41,10 +36,6 @@ import org.junit.jupiter.api.Test;
  * holds.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
-@WithTestResource(value = FakePartsResource.class, scope = TestResourceScope.GLOBAL)
 class BallotLinkIT {
     BackingServices backing;
     FakeParts services;

@@ -10,14 +10,9 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.user.identity.personaldata.FakePartsResource;
 import com.rechain.dao.user.spaces.membership.DecidedRoles;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.SpaceSettings;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.TestResourceScope;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
@@ -31,10 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Everyone who sees a space can read who changed which weight, role or rule. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
-@WithTestResource(value = FakePartsResource.class, scope = TestResourceScope.GLOBAL)
 class ChangeLogIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
 

@@ -9,10 +9,7 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import java.util.Locale;
@@ -22,9 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** People find their spaces, other spaces and each other. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class DirectoryIT {
     @Test
     void theOverviewOfASpaceHasItsSettingsAndMyMembership() {

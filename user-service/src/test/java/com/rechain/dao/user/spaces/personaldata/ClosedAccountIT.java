@@ -7,15 +7,12 @@ import static org.awaitility.Awaitility.await;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.stored.StoredTexts;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
@@ -30,9 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** After an account is closed, nothing in the database identifies its holder. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class ClosedAccountIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -17,10 +17,8 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.personaldata.FakeParts;
-import com.rechain.dao.user.identity.personaldata.FakePartsResource;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.invitation.Invitee;
 import com.rechain.dao.user.spaces.invitation.Offer;
@@ -31,9 +29,6 @@ import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.TestResourceScope;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
@@ -51,10 +46,6 @@ import org.junit.jupiter.api.Test;
 
 /** Changing the decimals of a space keeps every amount, or changes nothing. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
-@WithTestResource(value = FakePartsResource.class, scope = TestResourceScope.GLOBAL)
 @SkippedInContainers
 class WeightDecimalsIT {
     private static final String SPACE = "/api/v1/spaces/{id}";

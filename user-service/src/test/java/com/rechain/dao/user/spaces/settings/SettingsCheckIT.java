@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.spaces.settings.content.Settings;
 import com.rechain.dao.user.spaces.settings.content.Settings.Proposing;
@@ -14,8 +13,6 @@ import com.rechain.dao.user.spaces.settings.content.SettingsCheck;
 import com.rechain.dao.user.support.BulkMembers;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.UUID;
@@ -23,9 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** Checking settings reads few rows, even in a space with many members. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class SettingsCheckIT {
     private static final int MEMBERS = 600;

@@ -8,12 +8,9 @@ import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.FreshReads;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -27,9 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** What notification-service learns about the readers of its mails. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class StandingsIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
 

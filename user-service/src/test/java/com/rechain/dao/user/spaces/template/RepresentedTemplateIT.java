@@ -3,11 +3,8 @@ package com.rechain.dao.user.spaces.template;
 import static com.rechain.dao.user.support.FreshReads.fresh;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,9 +12,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Founders choose whether the quorum of a template counts represented members. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class RepresentedTemplateIT {
     @ParameterizedTest

@@ -7,18 +7,14 @@ import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
 import com.rechain.dao.tally.json.StrictJson;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.casting.writer.decision.BallotRecorded;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -53,10 +49,6 @@ import org.junit.jupiter.api.Test;
 /** Votes while the database, Redis or Kafka is not available: no acknowledged ballot is lost. */
 @QuarkusTest
 @TestProfile(FaultsIT.ProductionLimits.class)
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class FaultsIT {
     private static final Duration RESTART = Duration.ofMinutes(5);
     private static final List<String> READS =

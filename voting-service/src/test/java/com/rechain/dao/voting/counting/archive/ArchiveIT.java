@@ -15,18 +15,14 @@ import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.InclusionProof;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.secret.group.Messages;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.PublicLog;
 import com.rechain.dao.voting.support.SampleVotes;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
@@ -43,10 +39,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The verifier accepts the archives of honest votes. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class ArchiveIT {
     private static final String ARCHIVE = "/ballots/export/archive";
 

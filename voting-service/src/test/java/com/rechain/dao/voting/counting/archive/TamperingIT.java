@@ -15,11 +15,9 @@ import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.NoteKey;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.folder.DaoRoot;
 import com.rechain.dao.voting.log.LogSigner;
 import com.rechain.dao.voting.log.store.LogQueueRows;
@@ -28,8 +26,6 @@ import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.PublicLog;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -45,10 +41,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verifier finds what an operator changes in the database. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class TamperingIT {
     FakeUserService users;

@@ -12,12 +12,10 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.json.StrictJson;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.support.Ledger;
@@ -25,8 +23,6 @@ import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -40,10 +36,6 @@ import org.junit.jupiter.api.Test;
 
 /** From the running tally to the certified result, also for held, hidden and canceled votes. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class ClosingIT {
     FakeUserService users;
     BackingServices backing;

@@ -13,18 +13,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.cli.TallyMain;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
@@ -41,10 +37,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The command line counts the file of a closed vote to the certified result. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class VoteFileIT {
     private static final String FILE = "/api/v1/proposals/{id}/ballots/export/vote-file";

@@ -11,8 +11,6 @@ import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.NoteKey;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.log.LogSigner;
 import com.rechain.dao.voting.log.store.LogEntryRows;
 import com.rechain.dao.voting.log.store.LogHead;
@@ -21,8 +19,6 @@ import com.rechain.dao.voting.log.store.LogQueueRows;
 import com.rechain.dao.voting.log.store.LogQueueRows.Queued;
 import com.rechain.dao.voting.support.PublicLog;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -38,10 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** The log stays one sequence when sequencers race or stop, and says so when it loses entries. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class SequencerIT {
     @Inject Primary primary;
     @Inject LogSigner signer;

@@ -8,16 +8,12 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedNote;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.support.LogSettings;
 import com.rechain.dao.voting.support.PublicLog;
 import com.rechain.dao.voting.support.Votes;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
@@ -39,10 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of others read our log and cosign it: Tessera's fsck, and litewitness. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class LogPeerIT {
     private static final Path PEERS =

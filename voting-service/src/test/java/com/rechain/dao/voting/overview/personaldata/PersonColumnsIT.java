@@ -2,12 +2,8 @@ package com.rechain.dao.voting.overview.personaldata;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.stored.PersonColumns;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -21,10 +17,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * countable again.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 @DisabledIfSystemProperty(
         named = "dao.backing",

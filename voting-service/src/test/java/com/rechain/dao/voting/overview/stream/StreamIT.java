@@ -4,13 +4,11 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.EventStream;
 import com.rechain.dao.test.event.EventStream.Event;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.counting.tally.TallyReading;
@@ -20,8 +18,6 @@ import com.rechain.dao.voting.overview.summary.SharedSummaries;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -36,10 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Those who may see a tally can watch it change. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class StreamIT {
     private static final Set<String> UNDECIDED = Set.of("ACTIVE", "TALLYING");

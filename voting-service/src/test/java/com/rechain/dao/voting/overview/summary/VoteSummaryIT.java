@@ -9,17 +9,14 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.test.statement.StatementsAbout;
 import com.rechain.dao.voting.overview.myvotes.TitleServiceResource;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -36,10 +33,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** The summaries of several votes in one request. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @WithTestResource(TitleServiceResource.class)
 class VoteSummaryIT {
     private static final String PATH = "/api/v1/vote-summaries";

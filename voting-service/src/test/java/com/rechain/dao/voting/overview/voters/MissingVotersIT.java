@@ -10,16 +10,12 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.internal.InternalOnly;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -33,10 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** Other services learn who has not voted. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class MissingVotersIT {
     FakeUserService users;

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
@@ -17,8 +15,6 @@ import com.rechain.dao.voting.secret.election.SecretElectionRows;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -36,10 +32,6 @@ import org.junit.jupiter.api.Test;
  * Secret ballots that were received in time are counted, however long they wait for their check.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class LastBallotsIT {
     FakeUserService users;
     @Inject Votes votes;

@@ -11,17 +11,13 @@ import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.secret.Credential;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.EncryptedBallot;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.folder.DaoRoot;
 import com.rechain.dao.voting.counting.archive.ArchiveFixture;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -39,10 +35,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** belenios-tool accepts our elections, and we accept its ballots and its archives. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class BeleniosPeerIT {
     private static final Path TOOL =

@@ -15,11 +15,9 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.secret.group.Messages;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.folder.DaoRoot;
 import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
@@ -29,8 +27,6 @@ import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -47,10 +43,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verifier finds what an operator changes in a secret vote. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class SecretTamperingIT {
     FakeUserService users;

@@ -23,10 +23,8 @@ import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.secret.EncryptedBallot;
 import com.rechain.dao.tally.secret.group.Messages;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.counting.archive.ArchiveFixture;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
@@ -36,8 +34,6 @@ import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -59,10 +55,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Secret votes whose key the server holds, from the credential to the verified result. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecretVoteIT {
     FakeUserService users;

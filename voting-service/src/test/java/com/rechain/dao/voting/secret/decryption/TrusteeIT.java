@@ -21,18 +21,14 @@ import com.rechain.dao.tally.secret.group.Scalars;
 import com.rechain.dao.tally.secret.trustee.Certificate;
 import com.rechain.dao.tally.secret.trustee.PartialDecryption;
 import com.rechain.dao.tally.secret.trustee.TrusteeSeed;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.counting.archive.ArchiveFixture;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -48,10 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Trustees make their key, and open a result. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class TrusteeIT {
     FakeUserService users;
     @Inject ArchiveFixture archives;

@@ -8,12 +8,9 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.platform.runtime.Activity;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduler;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -35,9 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Scheduled work waits for the tables, and its failures are logged. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 @SkippedInContainers
 class ScheduledWorkIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

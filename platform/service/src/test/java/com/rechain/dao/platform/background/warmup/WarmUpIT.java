@@ -7,13 +7,10 @@ import com.rechain.dao.platform.cache.CacheWarmer;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.trial.Notes;
 import com.rechain.dao.platform.warmup.WarmUpConfig;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.vertx.http.HttpServer;
 import jakarta.inject.Inject;
@@ -30,9 +27,6 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 @SkippedInContainers
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class WarmUpIT {
     private static final AtomicInteger READS = new AtomicInteger();
 
@@ -67,7 +61,7 @@ class WarmUpIT {
     }
 
     @Test
-    void withoutRehearsalsTheRequestsGetTheWholeTime() {
+    void withoutWritesTheRequestsGetTheWholeTime() {
         Duration time = Duration.ofSeconds(2);
         WarmUp warmUp = new WarmUp(new Settings(time), server, caches, List.of(), meters);
         long began = System.nanoTime();

@@ -5,9 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.trial.TrialSessions;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -18,11 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What an instance keeps about members does not outlast a change, however it learns of it. */
+/** A cached membership does not outlast a change, however the instance learns of it. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class MemberChangesIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

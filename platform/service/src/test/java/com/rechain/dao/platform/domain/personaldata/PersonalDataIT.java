@@ -11,11 +11,8 @@ import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.trial.Notes;
 import com.rechain.dao.platform.trial.TrialPersonalData;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -32,9 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** A service hands out what it stores about a person, and removes it when the account is closed. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 @SkippedInContainers
 class PersonalDataIT {
     private static final String DATA = "/internal/v1/people/{id}/data";

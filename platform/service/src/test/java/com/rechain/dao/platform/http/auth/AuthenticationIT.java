@@ -8,12 +8,9 @@ import static org.hamcrest.Matchers.startsWith;
 import com.rechain.dao.platform.security.TokenFlaw;
 import com.rechain.dao.platform.trial.TrialKeys;
 import com.rechain.dao.platform.trial.TrialSessions;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.security.SigningKey;
 import com.rechain.dao.test.security.TestTokens;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
@@ -26,9 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 @SkippedInContainers
 class AuthenticationIT {
     private static final UUID ADA = UUID.randomUUID();

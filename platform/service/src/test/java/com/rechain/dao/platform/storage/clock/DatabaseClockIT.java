@@ -7,9 +7,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.time.DatabaseClock;
 import com.rechain.dao.platform.time.Micros;
-import com.rechain.dao.test.backing.BackingServicesResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -18,9 +15,6 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class DatabaseClockIT {
     @Inject Clock clock;
     @Inject DatabaseClock databaseClock;

@@ -2,11 +2,8 @@ package com.rechain.dao.platform.storage.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -20,9 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the session settings of new connections. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class DatabaseSessionsIT {
     @Inject AgroalDataSource primary;
 

@@ -12,11 +12,8 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
 import com.rechain.dao.platform.storage.replica.monitor.ReplicaPace;
 import com.rechain.dao.platform.storage.replica.monitor.ReplicaState;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -32,9 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 @TestProfile(ReplicaRoutingIT.ProductionLimits.class)
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class ReplicaRoutingIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

@@ -7,15 +7,11 @@ import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.action.Action;
 import com.rechain.dao.proposal.proposal.execution.attempt.ActionResult;
 import com.rechain.dao.proposal.proposal.execution.attempt.LeasedAction;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -37,10 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Receivers that are unreachable, not trusted or send too much. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class WebhookSenderIT {
     private static final char[] PASSWORD = "changeit".toCharArray();

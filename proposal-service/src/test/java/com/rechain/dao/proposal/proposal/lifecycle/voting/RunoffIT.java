@@ -19,15 +19,11 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.tally.rules.ChangeOfVote;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import java.time.Duration;
@@ -42,10 +38,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which ties are followed by a runoff, and what the runoff looks like. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "proposals"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class RunoffIT {
     BackingServices backing;

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.equalTo;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.InternalApi;
@@ -17,7 +16,6 @@ import com.rechain.dao.user.support.signin.ProviderStub;
 import com.rechain.dao.user.support.signin.ProviderStubResource;
 import com.rechain.dao.user.support.signin.ProviderVisit;
 import com.rechain.dao.user.support.signin.SoftAuthenticator;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -30,9 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** People can remove what they sign in with, as long as something else is left. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @WithTestResource(ProviderStubResource.class)
 @SkippedInContainers
 class LastSignInMethodIT {

@@ -3,9 +3,6 @@ package com.rechain.dao.user.identity.login.throttle;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import java.util.Map;
@@ -14,9 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /** The limits count by the network of the address that the gateway forwards. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class ForwardedAddressIT {
     private final String mailbox = UUID.randomUUID() + "@example.org";
 

@@ -3,10 +3,8 @@ package com.rechain.dao.user.identity.login.throttle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.backing.embedded.RedisClusterResource;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -20,9 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Attempts to sign in, counted by all instances together on a Redis Cluster. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @WithTestResource(RedisClusterResource.class)
 @SkippedInContainers
 class SharedAttemptsIT {

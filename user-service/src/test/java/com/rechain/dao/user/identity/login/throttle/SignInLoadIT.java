@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.identity.credential.CredentialService;
 import com.rechain.dao.user.identity.password.Argon2Parameters;
 import com.rechain.dao.user.identity.password.HashPool;
@@ -16,8 +15,6 @@ import com.rechain.dao.user.identity.password.PasswordHash;
 import com.rechain.dao.user.support.Person;
 import io.agroal.api.AgroalDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -37,9 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** Signing in while passwords are guessed, too many passwords are hashed, or Redis is down. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class SignInLoadIT {
     private static final String WRONG = "not the difference engine";
 

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle.Attempt;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -26,9 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Attempts that are deleted while Redis does not answer. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class UnconfirmedDeletesIT {
     private static final Duration WINDOW = Duration.ofMinutes(1);

@@ -11,7 +11,6 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.InternalApi;
@@ -21,7 +20,6 @@ import com.rechain.dao.user.support.RequestedMails;
 import com.rechain.dao.user.support.signin.ProviderStub;
 import com.rechain.dao.user.support.signin.ProviderStubResource;
 import com.rechain.dao.user.support.signin.ProviderVisit;
-import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -34,9 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** People add identities at the provider to their account, and remove them. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @WithTestResource(ProviderStubResource.class)
 @SkippedInContainers
 class LinkedIdentityIT {

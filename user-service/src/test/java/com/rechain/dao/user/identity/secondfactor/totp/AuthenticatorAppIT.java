@@ -8,14 +8,11 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
 import com.rechain.dao.user.support.signin.PendingSignIn;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -28,9 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** People set up an authenticator app, replace it and remove it. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class AuthenticatorAppIT {
     private static final String FACTORS = "/api/v1/auth/second-factors";

@@ -10,12 +10,9 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.time.Duration;
@@ -25,9 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Access tokens end with their session. They do not keep their holder from signing in again. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class RecentlyEndedSessionsIT {
     BackingServices backing;

@@ -14,14 +14,11 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
@@ -35,9 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** How the mail about an invitation addresses its reader, and what the inviter learns of it. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class InvitationDeliveryIT {
     private static final String INVITATIONS = "/api/v1/spaces/{id}/invitations";
 

@@ -7,11 +7,8 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.PlatformOperator;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -22,9 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Owners see how many people have not answered yet, and send them their invitations again. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class ResendIT {
     private static final String INVITATIONS = "/api/v1/spaces/{id}/invitations";
 

@@ -7,11 +7,8 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.spaces.list.Books;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import java.nio.charset.StandardCharsets;
@@ -25,9 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A list of people is invited as a whole, and a list that is sent again invites only new ones. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class InviteeListIT {
     private static final String LISTS = "/api/v1/spaces/{id}/invitation-lists";
 

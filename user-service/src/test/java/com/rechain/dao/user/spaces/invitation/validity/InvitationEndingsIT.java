@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationState;
 import com.rechain.dao.user.spaces.invitation.Invitee;
@@ -12,8 +11,6 @@ import com.rechain.dao.user.spaces.invitation.Offer;
 import com.rechain.dao.user.spaces.invitation.sending.BulkInvitations.Entry;
 import com.rechain.dao.user.spaces.invitation.sending.InviteeStatus;
 import com.rechain.dao.user.support.FreshReads;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
@@ -36,9 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What admins and lists are told about ended invitations, also about those of earlier versions. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class InvitationEndingsIT {
     private static final String SET_ROLE =
             "UPDATE membership SET role = ? WHERE space_id = ? AND account_id = ?";

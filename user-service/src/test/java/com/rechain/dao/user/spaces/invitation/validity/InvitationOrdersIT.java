@@ -2,10 +2,7 @@ package com.rechain.dao.user.spaces.invitation.validity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.user.spaces.invitation.InvitationState;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -19,9 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@link ExpectedSpace}. At the end the guest tries every invitation that was ever sent.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 class InvitationOrdersIT {
     @Inject Stage stage;
 

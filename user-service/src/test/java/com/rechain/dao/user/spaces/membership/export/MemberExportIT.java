@@ -6,13 +6,10 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.BulkMembers;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -29,9 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Members are exported completely and safely, with addresses only for those who run the space. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "users"))
 @SkippedInContainers
 class MemberExportIT {
     private static final String EXPORT = "/api/v1/spaces/{id}/members/export";

@@ -9,19 +9,15 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.MerkleTree;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.math.BigInteger;
@@ -36,10 +32,6 @@ import org.junit.jupiter.api.Test;
  * Freezes electorates, also while user-service is not available and after an interrupted attempt.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class ElectorateIT {
     FakeUserService users;
     BackingServices backing;

@@ -11,18 +11,14 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.record.EligibleVoter;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -41,10 +37,6 @@ import org.junit.jupiter.api.Test;
 
 /** People with an open invitation count as eligible, and vote once they have accepted. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 @SkippedInContainers
 class InviteeIT {
     private static final String COUNTED = "{\"inviteesEligible\":true}";

@@ -13,10 +13,8 @@ import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.tally.power.Policy;
 import com.rechain.dao.tally.power.Scope;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.ballot.CastOutcome;
@@ -27,8 +25,6 @@ import com.rechain.dao.voting.support.Votes;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.math.BigInteger;
@@ -57,10 +53,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * counters must equal a recount.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class DelegationRaceIT {
     private static final int MEMBERS = 120;
 

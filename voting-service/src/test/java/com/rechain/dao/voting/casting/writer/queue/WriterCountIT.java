@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.sql.ShardSlot;
 import com.rechain.dao.platform.telemetry.Tracing;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.test.statement.StatementLog;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.ballot.Ballots;
@@ -19,8 +17,6 @@ import com.rechain.dao.voting.support.Votes;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -43,10 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * fewer, a batch may contain several shards: it is refused, halved, and written in parts.
  */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class WriterCountIT {
     private static final int MEMBERS = 25;
 

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.tally.ballot.Choice;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
@@ -16,8 +14,6 @@ import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
 import io.agroal.api.AgroalDataSource;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
@@ -30,10 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Moves of the end when ballots were queued in another order than they were received. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
 class VoteEndMoverIT {
     private static final String FIVE_ARE_ENOUGH =
             "{\"changeOfVote\":\"NONE\",\"ending\":{\"superQuorum\":{\"comparison\":\"GE\",\"amount\":\"5\"}}}";

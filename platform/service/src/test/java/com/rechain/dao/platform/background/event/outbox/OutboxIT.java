@@ -16,13 +16,10 @@ import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.storage.sql.ShardSlot;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.telemetry.Tracing;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.event.KafkaProbe;
 import io.agroal.api.AgroalDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionalException;
@@ -47,9 +44,6 @@ import org.apache.kafka.common.header.Header;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class OutboxIT {
     private static final String TOPIC = "trial-events";
     private static final Duration LIMIT = Duration.ofSeconds(40);

@@ -10,12 +10,9 @@ import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
 import com.rechain.dao.platform.storage.replica.monitor.ReplicaConfig;
-import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.backing.PausedReplica;
 import com.rechain.dao.test.security.TestTokens;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.quarkus.test.common.ResourceArg;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.specification.RequestSpecification;
 import io.vertx.mutiny.redis.client.Redis;
@@ -28,9 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests clients that send no freshness token, with a replica that applies nothing. */
 @QuarkusTest
-@WithTestResource(
-        value = BackingServicesResource.class,
-        initArgs = @ResourceArg(name = "schema", value = "voting"))
 class OwnWritesIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
