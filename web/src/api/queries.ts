@@ -1,6 +1,6 @@
 // Hooks that load data for a page, `useGet` and `useList`, with a small cache and prefetching.
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
-import type { Loaded, LoadedList } from "../components/loading/await";
+import type { Loaded, LoadedList } from "../loaded";
 import { useStore } from "../store";
 import { account, linkAccess } from "./account/session";
 import { type ApiResponse, api } from "./client";

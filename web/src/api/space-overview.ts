@@ -1,6 +1,6 @@
 // Loads a space with its settings and the user's membership, in one request.
 import { useEffect, useMemo } from "preact/hooks";
-import type { Loaded } from "../components/loading/await";
+import type { Loaded } from "../loaded";
 import { useStore } from "../store";
 import { account } from "./account/session";
 import { spaceChanges } from "./client";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Loaded } from "../components/loading/await";
+import type { Loaded } from "../loaded";
 import { networkProblem, type Problem, readProblem } from "./problem";
 
 /** Loads a static text of the site, such as the imprint. */

@@ -1,5 +1,5 @@
 // Merkle tree hashes as in RFC 6962.
-import { digest, type Hash, toHex } from "./sha256";
+import { digest, type Hash, toHex } from "../crypto/sha256";
 
 const [LEAF, NODE] = [0, 1];
 

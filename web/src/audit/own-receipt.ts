@@ -2,8 +2,8 @@
 // keeps it: otherwise the platform could hand out that of another ballot later.
 
 import type { Schemas } from "../api/types";
+import { canonicalJson } from "../crypto/canonical-json";
 import { deviceStorage } from "../storage";
-import { canonicalJson } from "./canonical-json";
 import { hasValidHash, type KeptReceipt } from "./receipt";
 
 type Receipt = Schemas["Receipt"];

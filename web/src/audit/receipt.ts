@@ -1,7 +1,7 @@
 // Parses and verifies the receipt of a ballot.
 import type { Schemas } from "../api/types";
-import { canonicalJson } from "./canonical-json";
-import { sha256Hex } from "./sha256";
+import { canonicalJson } from "../crypto/canonical-json";
+import { sha256Hex } from "../crypto/sha256";
 
 /** A receipt as a voter has kept it. */
 export interface KeptReceipt {

@@ -2,8 +2,8 @@ import type { Schemas } from "../api/types";
 import { countVote } from "../count/count";
 import type { BallotGroup, Rules, Sums } from "../count/model";
 import { seededDraw } from "../count/seeded-draw";
-import { canonicalJson } from "./canonical-json";
-import { sha256Hex } from "./sha256";
+import { canonicalJson } from "../crypto/canonical-json";
+import { sha256Hex } from "../crypto/sha256";
 
 interface Vote {
   rules: Rules;

@@ -1,4 +1,4 @@
-import { sha256Hex } from "../audit/sha256";
+import { sha256Hex } from "../crypto/sha256";
 import type { Rules } from "./model";
 import type { Draw } from "./tie-breaker";
 

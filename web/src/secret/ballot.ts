@@ -1,7 +1,9 @@
 // Encrypts and checks ballots.
-import { sha256Hex } from "../audit/sha256";
+
 import type { Choice } from "../count/model";
-import { BASE, ensure, mod, ofBase, plus, read, timesFew, write } from "./curve";
+import { BASE, mod, ofBase, plus, read, timesFew, write } from "../crypto/curve";
+import { ensure } from "../crypto/invalid-proof";
+import { sha256Hex } from "../crypto/sha256";
 import { type Election, type Question, type SecretVote, sizeOf, ticksOf } from "./election";
 import { Masks } from "./masks";
 import {

@@ -1,5 +1,6 @@
 // Makes, checks and combines the trustees' parts of decrypting the totals.
-import { ensure, invert, minus, ofBase, type Point, read, times, write } from "./curve";
+import { invert, minus, ofBase, type Point, read, times, write } from "../crypto/curve";
+import { ensure } from "../crypto/invalid-proof";
 import type { Election } from "./election";
 import { answer, type Ciphertext, commitment, hashScalar, type Proof, randomScalar, scalar } from "./proofs";
 import type { Group } from "./trustees";

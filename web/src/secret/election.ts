@@ -1,8 +1,10 @@
 // Turns a vote into its election, a choice into ticks, and decrypted totals into sums: docs/formats/secret-ballots.md.
-import { canonicalJson } from "../audit/canonical-json";
-import { sha256Hex } from "../audit/sha256";
+
 import { type Choice, optionNumbers, optionsOf, pointsOf, type Rules } from "../count/model";
-import { ensure, type Point, read, write, ZERO } from "./curve";
+import { canonicalJson } from "../crypto/canonical-json";
+import { type Point, read, write, ZERO } from "../crypto/curve";
+import { ensure } from "../crypto/invalid-proof";
+import { sha256Hex } from "../crypto/sha256";
 import { base58, fingerprint } from "./proofs";
 
 export interface SecretVote {

@@ -1,6 +1,7 @@
 // Reads the chain of events from the public data of an election, an old-style tar file.
-import { sha256Hex } from "../audit/sha256";
-import { ensure } from "./curve";
+
+import { ensure } from "../crypto/invalid-proof";
+import { sha256Hex } from "../crypto/sha256";
 
 const BLOCK = 512;
 

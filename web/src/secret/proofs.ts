@@ -1,6 +1,8 @@
 // ElGamal ciphertexts, Schnorr signatures, and proofs that one of several claims is true: Belenios 3.3.0, section 4.
-import { digest, sha256Hex, toHex } from "../audit/sha256";
-import { ensure, mod, ORDER, ofBase, type Point, plus, read, sumOf, times, timesFew, write } from "./curve";
+
+import { mod, ORDER, ofBase, type Point, plus, read, sumOf, times, timesFew, write } from "../crypto/curve";
+import { ensure } from "../crypto/invalid-proof";
+import { digest, sha256Hex, toHex } from "../crypto/sha256";
 
 export interface Proof {
   challenge: string;
@@ -80,7 +82,7 @@ export interface Disjunction {
   claims: readonly Claim[];
 }
 
-/** What the maker of a ciphertext knows. */
+/** The randomness and the plain value of a ciphertext. */
 export interface Opening {
   random: bigint;
   value: bigint;

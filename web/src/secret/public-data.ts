@@ -1,7 +1,9 @@
 // Checks the public data of an election, election.bel: every key, ballot, sum and decryption.
-import { sha256Hex } from "../audit/sha256";
+
+import { ofBase, type Point, times, write, ZERO } from "../crypto/curve";
+import { ensure } from "../crypto/invalid-proof";
+import { sha256Hex } from "../crypto/sha256";
 import { checkBallot } from "./ballot";
-import { ensure, ofBase, type Point, times, write, ZERO } from "./curve";
 import { checkDecryption, decrypt, type Totals } from "./decryption";
 import { type Election, readElection, type SecretVote, sizeOf } from "./election";
 import { type ChainEvent, readEvents } from "./events";

@@ -1,6 +1,8 @@
 // Checks the public keys of trustees: Belenios 3.3.0, sections 4.5 to 4.7.
-import { sha256Hex } from "../audit/sha256";
-import { ensure, type Point, plus, read, sumOf, times, write } from "./curve";
+
+import { type Point, plus, read, sumOf, times, write } from "../crypto/curve";
+import { ensure } from "../crypto/invalid-proof";
+import { sha256Hex } from "../crypto/sha256";
 import { checkSigned, type Proof } from "./proofs";
 
 export interface Signed {

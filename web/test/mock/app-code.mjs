@@ -7,8 +7,8 @@ import { buildSync } from "esbuild";
 const built = buildSync({
   stdin: {
     contents: `
-      export { canonicalJson } from "./audit/canonical-json";
-      export { sha256Hex } from "./audit/sha256";
+      export { canonicalJson } from "./crypto/canonical-json";
+      export { sha256Hex } from "./crypto/sha256";
       export { countVote } from "./count/count";
       export { decidedBy } from "./count/decided-by";
       export { withDefaultRules } from "./count/defaults";

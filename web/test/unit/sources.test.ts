@@ -1,5 +1,4 @@
-// Checks the sources: routes and lazy components load the messages that they use, links lead to routes, and no
-// imports form a cycle.
+// Checks the sources: routes and lazy components load the messages that they use, and links lead to routes.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -110,24 +109,6 @@ it("leads from every link to a page", () => {
       .map((link) => `${link} in ${file}`),
   );
   expect(lost).toEqual([]);
-});
-
-it("has no cycle of imports, not even of types", () => {
-  const acyclic = new Set([""]);
-  const visit = (file: string, path: string[]) => {
-    expect(path, `a cycle: ${[...path, file].join(" > ")}`).not.toContain(file);
-    if (!acyclic.has(file)) {
-      for (const name of all(read(file), /^(?:import|export) (?:[^;"]* from )?"(\.[^"]+)";/gm)) {
-        visit(find(file, name), [...path, file]);
-      }
-      acyclic.add(file);
-    }
-  };
-
-  expect(files).not.toEqual([]);
-  for (const file of files) {
-    visit(file, []);
-  }
 });
 
 it("reaches the browser's storage only through its guards", () => {

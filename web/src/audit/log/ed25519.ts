@@ -1,6 +1,6 @@
 // Checks a signature (RFC 8032, 5.1.7) in browsers whose Web Crypto has no Ed25519.
-import { minus, ORDER, ofBase, read, times, write } from "../../secret/curve";
-import { toHex } from "../sha256";
+import { minus, ORDER, ofBase, read, times, write } from "../../crypto/curve";
+import { toHex } from "../../crypto/sha256";
 
 const highestFirst = (bytes: Uint8Array) => toHex(bytes.slice().reverse());
 

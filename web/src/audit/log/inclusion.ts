@@ -1,9 +1,11 @@
 // Asks the public log for the proof of one entry.
+
+import { fetchLog } from "../../api/http/fetch-log";
 import type { Problem } from "../../api/problem";
+import type { Hash } from "../../crypto/sha256";
 import { nodeHash } from "../merkle";
-import type { Hash } from "../sha256";
 import { type Checkpoint, fromBase64, parseCheckpoint, toBase64 } from "./note";
-import { fetchLog, fetchLogKey } from "./public-log";
+import { fetchLogKey } from "./public-log";
 import { continueLog, type LogFault } from "./remembered";
 import { entryHash } from "./tree";
 

@@ -1,5 +1,5 @@
 // Signed notes and checkpoints of the public log: docs/formats/log.md.
-import { sha256Hex } from "../sha256";
+import { sha256Hex } from "../../crypto/sha256";
 
 type Bytes = Uint8Array<ArrayBuffer>;
 

@@ -1,20 +1,11 @@
 // Reads the public log. Nothing in it is trusted until it fits a signed checkpoint.
-import { networkProblem, readProblem } from "../../api/problem";
-import type { Hash } from "../sha256";
+import { fetchLog } from "../../api/http/fetch-log";
+import type { Hash } from "../../crypto/sha256";
 import { type Checkpoint, parseCheckpoint, signerOf } from "./note";
 import { ENTRY_LENGTH, rootOf } from "./tree";
 
 const WIDTH = 256;
 const HASH_LENGTH = 32;
-
-/** Gets what is at `/log/<path>`. Throws a `Problem`. */
-export async function fetchLog(path: string): Promise<Response> {
-  const response = await fetch(`/log/${path}`).catch((cause) => Promise.reject(networkProblem(cause)));
-  if (!response.ok) {
-    throw await readProblem(response);
-  }
-  return response;
-}
 
 /** The verifier keys of checkpoints and receipts. */
 export async function fetchKeys(): Promise<string[]> {

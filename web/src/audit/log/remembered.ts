@@ -1,8 +1,8 @@
 // Keeps the newest checkpoint that this browser has seen, to notice when the log is rewritten.
 
 import type { Problem } from "../../api/problem";
+import type { Hash } from "../../crypto/sha256";
 import { deviceStorage } from "../../storage";
-import type { Hash } from "../sha256";
 import { type Checkpoint, parseCheckpoint, toBase64 } from "./note";
 import { Tiles } from "./public-log";
 import { rootOf } from "./tree";

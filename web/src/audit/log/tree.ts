@@ -1,6 +1,7 @@
 // Entries of the public log, and the roots of its subtrees.
+
+import { digest, fromHex, type Hash } from "../../crypto/sha256";
 import { leafHash, nodeHash } from "../merkle";
-import { digest, fromHex, type Hash } from "../sha256";
 
 export const ENTRY_LENGTH = 48;
 

@@ -1,6 +1,6 @@
 // Checks that the archive's page for people shows the vote as it is. `ArchivePage` in `tally` writes it.
 import type { ResultDocument } from "../../count/model";
-import { sha256Hex } from "../sha256";
+import { sha256Hex } from "../../crypto/sha256";
 import type { ShownVote } from "./records";
 
 /** The page with empty slots. */

@@ -3,9 +3,9 @@
 import type { Schemas } from "../../api/types";
 import type { BallotGroup } from "../../count/model";
 import { isEncrypted } from "../../count/model";
-import { canonicalJson } from "../canonical-json";
+import { canonicalJson } from "../../crypto/canonical-json";
+import { sha256Hex } from "../../crypto/sha256";
 import { hasValidHash } from "../receipt";
-import { sha256Hex } from "../sha256";
 import { type Archive, parseJson } from "./archive";
 import { delegatedAfter, type Electorate } from "./electorate";
 import type { Findings } from "./findings";
@@ -21,7 +21,7 @@ interface StoredBallot {
   receipt: Schemas["Receipt"] | null;
 }
 
-/** What the earlier checks have read. */
+/** The data that the earlier checks have read. */
 interface Context {
   vote: ShownVote;
   numbers: ReadonlyMap<string, number>;

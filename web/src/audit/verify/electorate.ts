@@ -1,6 +1,7 @@
 // Checks the electorate against its root, and finds the weight that each ballot must have.
+
+import type { Hash } from "../../crypto/sha256";
 import { leafHash, merkleRoot } from "../merkle";
-import type { Hash } from "../sha256";
 import { type Archive, parseJson } from "./archive";
 import type { Findings } from "./findings";
 import type { Records, ShownVote } from "./records";
@@ -124,7 +125,7 @@ function admit(
   return admitted;
 }
 
-/** What the ballots of `voters` take back from each delegate, and how many people their delegates still represent. */
+/** The weight that ballots of `voters` take back from each delegate, and the number of people still represented. */
 export function delegatedAfter(
   { flows, proxies }: Electorate,
   voters: { has(id: string): boolean },

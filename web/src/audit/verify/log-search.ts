@@ -1,11 +1,11 @@
 // Compares an archive with the public log, and looks there for entries of the vote that the archive leaves out.
 import { Problem } from "../../api/problem";
+import { fromHex, sha256Hex, toHex } from "../../crypto/sha256";
 import { type Checkpoint, signerOf, toBase64 } from "../log/note";
 import { fetchCheckpoint, fetchKeys, Tiles } from "../log/public-log";
 import { compareCheckpoints, continueLog } from "../log/remembered";
 import { entryOf, rootOf } from "../log/tree";
 import { leafHash } from "../merkle";
-import { fromHex, sha256Hex, toHex } from "../sha256";
 import type { Entries } from "./entries";
 import type { Findings } from "./findings";
 

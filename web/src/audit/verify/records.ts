@@ -1,8 +1,8 @@
 // Compares a vote as it is shown with its records in the log.
 import { fillsSeats, type ResultDocument, type Rules } from "../../count/model";
+import { canonicalJson } from "../../crypto/canonical-json";
+import { sha256Hex } from "../../crypto/sha256";
 import type { WeightScale } from "../../i18n/weights";
-import { canonicalJson } from "../canonical-json";
-import { sha256Hex } from "../sha256";
 import type { Archive } from "./archive";
 import type { Findings, Kind } from "./findings";
 

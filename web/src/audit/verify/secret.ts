@@ -1,8 +1,8 @@
 // Checks the encrypted side of a secret vote, and that it has exactly the ballots and weights of the log.
 import type { Sums } from "../../count/model";
+import { sha256Hex } from "../../crypto/sha256";
 import { sumsOf } from "../../secret/election";
 import { checkPublicData, type PublicData } from "../../secret/public-data";
-import { sha256Hex } from "../sha256";
 import type { Archive } from "./archive";
 import type { SecretBallot } from "./ballots";
 import type { Findings } from "./findings";

@@ -1,5 +1,5 @@
 // Verifies a voter's receipt: against the archive of a decided vote, or against the log while the vote runs.
-import { canonicalJson } from "../canonical-json";
+import { canonicalJson } from "../../crypto/canonical-json";
 import { faultOf, fetchInclusion } from "../log/inclusion";
 import { isReceiptSigned } from "../log/note";
 import { fetchKeys } from "../log/public-log";

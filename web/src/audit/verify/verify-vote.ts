@@ -1,10 +1,10 @@
 // Verifies a decided vote with its archive. `./dao verify` does the same: docs/formats/archive.md.
 import { staysSealed } from "../../count/sealed";
+import { canonicalJson } from "../../crypto/canonical-json";
+import { sha256Hex } from "../../crypto/sha256";
 import type { PublicData } from "../../secret/public-data";
-import { canonicalJson } from "../canonical-json";
 import { type Checkpoint, parseCheckpoint, signerOf } from "../log/note";
 import { recount } from "../recount";
-import { sha256Hex } from "../sha256";
 import { Archive, type ArchiveSource, parseJson } from "./archive";
 import { isPageOf } from "./archive-page";
 import { type Ballots, checkBallots } from "./ballots";
@@ -15,7 +15,7 @@ import { searchLog } from "./log-search";
 import { checkRecords, type Records, type ShownVote } from "./records";
 import { checkWithdrawals } from "./withdrawals";
 
-/** What was read from an archive. */
+/** A vote as it was read from an archive. */
 export interface VerifiedVote {
   checkpoint: Checkpoint;
   keys: readonly string[];
@@ -42,7 +42,7 @@ export interface Verification {
   findings: Findings;
   /** Null if the archive cannot be read. */
   read: VerifiedVote | null;
-  /** What ties the archive to the platform: the reader's fingerprint, or the log, read in part or whole. */
+  /** The evidence that ties the archive to the platform: the reader's fingerprint, or the log, read in part or whole. */
   anchor: "key" | "part-of-log" | "log" | null;
 }
 

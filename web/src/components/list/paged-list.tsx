@@ -1,7 +1,8 @@
 // Renders the result of `useList`, with its loading, empty and error states and a button for the next page.
 import { type ComponentChildren, Fragment } from "preact";
 import { messages } from "../../i18n/messages";
-import { Await, type LoadedList } from "../loading/await";
+import type { LoadedList } from "../../loaded";
+import { Await } from "../loading/await";
 import { ErrorNotice } from "../loading/error-notice";
 import { Skeleton } from "../loading/skeleton";
 

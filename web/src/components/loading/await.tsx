@@ -1,21 +1,8 @@
-// The state of data that is loading, and the component that renders it.
+// Renders data that is loading.
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
+import type { Loaded } from "../../loaded";
 import { ErrorNotice } from "./error-notice";
-
-export interface Loaded<T> {
-  /** Null until it has arrived. */
-  data: T | null;
-  /** The error of the last request. Earlier `data` stays. */
-  problem: Error | null;
-  reload(): void;
-}
-
-export interface LoadedList<T> extends Loaded<T[]> {
-  hasMore: boolean;
-  isLoadingMore: boolean;
-  loadMore(): void;
-}
 
 interface Props<T> {
   of: Loaded<T>;

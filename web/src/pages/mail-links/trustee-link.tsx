@@ -4,8 +4,8 @@ import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { Page } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
-import { kept } from "../../secret/device-store";
-import { beginsWith, keepSheet, readSheet } from "../../secret/sheet";
+import { kept } from "../../trustee/device-store";
+import { beginsWith, keepSheet, readSheet } from "../../trustee/sheet";
 
 const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 

@@ -2,8 +2,8 @@
 
 import { api } from "../../api/client";
 import { fetchCheckpoint, fetchLogKey } from "../../audit/log/public-log";
-import { canHash } from "../../audit/sha256";
 import { saveFile } from "../../components/file/save-file";
+import { canHash } from "../../crypto/sha256";
 import { localZone } from "../../i18n/dates";
 import { language } from "../../i18n/language";
 import { loadMessages, messages } from "../../i18n/messages";

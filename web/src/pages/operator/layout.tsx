@@ -4,12 +4,13 @@ import { RequireSignIn } from "../../account/require-sign-in";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { EmptyState } from "../../components/list/empty-state";
-import { Await, type Loaded } from "../../components/loading/await";
+import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
 import { Page } from "../../components/page/page";
 import { Tabs } from "../../components/page/tabs";
 import type { DisplayError } from "../../i18n/errors";
 import { messages } from "../../i18n/messages";
+import type { Loaded } from "../../loaded";
 
 const text = messages<typeof import("../../i18n/operator.en.json")>("operator");
 

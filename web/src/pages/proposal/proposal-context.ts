@@ -2,7 +2,7 @@
 import { account } from "../../api/account/session";
 import { memberOf } from "../../api/space-overview";
 import type { Schemas } from "../../api/types";
-import type { Loaded } from "../../components/loading/await";
+import type { Loaded } from "../../loaded";
 import { canModerate, isAtLeast, type Role } from "../../rules/roles";
 import { useStore } from "../../store";
 import type { Viewer } from "./stop-actions";

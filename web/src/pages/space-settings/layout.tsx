@@ -2,13 +2,14 @@
 import type { ComponentChildren } from "preact";
 import { RequireSignIn } from "../../account/require-sign-in";
 import { EmptyState } from "../../components/list/empty-state";
-import { Await, type Loaded } from "../../components/loading/await";
+import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
 import { Notice } from "../../components/page/notice";
 import { Page } from "../../components/page/page";
 import { Icon } from "../../components/picture/icon";
 import { SpaceFilesProvider } from "../../files/space-files-provider";
 import { messages } from "../../i18n/messages";
+import type { Loaded } from "../../loaded";
 import { roleText } from "../../rules/role-names";
 import { canModerate } from "../../rules/roles";
 import { type ManagedSpace, useManagedSpace } from "./managed-space";

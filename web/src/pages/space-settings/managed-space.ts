@@ -2,7 +2,7 @@
 import { useMembership } from "../../api/membership";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
-import type { Loaded } from "../../components/loading/await";
+import type { Loaded } from "../../loaded";
 import type { Role } from "../../rules/roles";
 
 export const INVITATION_DEFAULTS = { role: "MEMBER", validDays: 30 } as const;

@@ -1,11 +1,11 @@
 // Lists the user's spaces and their open invitations.
 import type { Schemas } from "../../api/types";
 import { PagedList } from "../../components/list/paged-list";
-import type { Loaded, LoadedList } from "../../components/loading/await";
 import { Section } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
 import { foldName } from "../../i18n/names";
 import { formatWeight } from "../../i18n/weights";
+import type { Loaded, LoadedList } from "../../loaded";
 import { roleText } from "../../rules/role-names";
 import { InvitationNotice } from "../space/join/invitation-notice";
 import { SpaceCard } from "./space-card";

@@ -1,7 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { api } from "../../api/client";
 import type { Problem } from "../../api/problem";
-import { canHash } from "../../audit/sha256";
 import type { Verification } from "../../audit/verify/verify-vote";
 import { saveFile } from "../../components/file/save-file";
 import { ErrorNotice } from "../../components/loading/error-notice";
@@ -9,6 +8,7 @@ import { Skeleton } from "../../components/loading/skeleton";
 import { Notice } from "../../components/page/notice";
 import { Page, Section } from "../../components/page/page";
 import { Icon } from "../../components/picture/icon";
+import { canHash } from "../../crypto/sha256";
 import { messages } from "../../i18n/messages";
 import type { PageProps } from "../../shell/router";
 import { useLinkToken } from "../mail-links/use-link-token";

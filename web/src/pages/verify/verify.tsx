@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
 import { fetchKeys } from "../../audit/log/public-log";
-import { canHash } from "../../audit/sha256";
 import type { ArchiveSource } from "../../audit/verify/archive";
 import type { Verification } from "../../audit/verify/verify-vote";
 import { Notice } from "../../components/page/notice";
 import { Page } from "../../components/page/page";
+import { canHash } from "../../crypto/sha256";
 import { messages } from "../../i18n/messages";
 import { ArchiveCheck } from "./archive-check";
 import { ArchivePicker } from "./archive-picker";

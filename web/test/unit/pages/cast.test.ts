@@ -2,9 +2,9 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { endSession, startSession } from "../../../src/api/account/session";
 import type { Schemas } from "../../../src/api/types";
-import { canonicalJson } from "../../../src/audit/canonical-json";
 import { preferOwnReceipt } from "../../../src/audit/own-receipt";
-import { sha256Hex } from "../../../src/audit/sha256";
+import { canonicalJson } from "../../../src/crypto/canonical-json";
+import { sha256Hex } from "../../../src/crypto/sha256";
 import { ballotSpecOf } from "../../../src/pages/proposal/vote/ballot-spec";
 import {
   matchesStoredBallot,

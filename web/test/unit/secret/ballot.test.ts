@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { Archive } from "../../../src/audit/verify/archive";
+import { ofBase, write } from "../../../src/crypto/curve";
 import { checkBallot, encrypt, prepareEncryption } from "../../../src/secret/ballot";
-import { ofBase, write } from "../../../src/secret/curve";
 import { readElection, sumsOf, ticksOf } from "../../../src/secret/election";
-import { newCode, TrusteeKeys } from "../../../src/secret/trustee-code";
+import { newCode, TrusteeKeys } from "../../../src/trustee/trustee-code";
 
 const CREDENTIAL = "ABCDE-abcdef-12345-XYZxyz";
 let vote = null;

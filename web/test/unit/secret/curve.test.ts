@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import { ED25519_TORSION_SUBGROUP, ed25519 } from "@noble/curves/ed25519.js";
 import { expect, it } from "vitest";
-import { Broken, minus, ORDER, ofBase, plus, read, times, timesFew, write } from "../../../src/secret/curve";
+import { minus, ORDER, ofBase, plus, read, times, timesFew, write } from "../../../src/crypto/curve";
+import { InvalidProofError } from "../../../src/crypto/invalid-proof";
 
 const { Point } = ed25519;
 const textOf = (point) => Buffer.from(point.toBytes()).reverse().toString("hex");
@@ -36,7 +37,7 @@ it("multiplies by every small factor as the library does, and by no other", () =
       textOf(Point.BASE.multiplyUnsafe((FACTORS[9] * (factor + ORDER)) % ORDER)),
     );
   }
-  expect(() => timesFew(point, 128n)).toThrow(Broken);
+  expect(() => timesFew(point, 128n)).toThrow(InvalidProofError);
 });
 
 it("reads exactly the texts that the library finds in the group", () => {
@@ -59,6 +60,6 @@ it("refuses points with a part of small order, and second spellings", () => {
   const zeros = [2n ** 255n - 18n, 2n ** 255n + 1n].map((number) => number.toString(16));
 
   for (const text of [...small.map(textOf), ...small.map((point) => textOf(point.add(Point.BASE))), ...zeros]) {
-    expect(() => read(text), text).toThrow(Broken);
+    expect(() => read(text), text).toThrow(InvalidProofError);
   }
 });

@@ -1,12 +1,12 @@
 // Forms that Java's types cannot write, so that contracts/hostile has no case of them.
 import { expect, it } from "vitest";
-import { canonicalJson } from "../../../src/audit/canonical-json";
 import { leafHash, merkleRoot, nodeHash } from "../../../src/audit/merkle";
-import { sha256Hex } from "../../../src/audit/sha256";
 import { Archive, parseJson } from "../../../src/audit/verify/archive";
 import { checkElectorate } from "../../../src/audit/verify/electorate";
 import { Findings } from "../../../src/audit/verify/findings";
 import { checkRecords, Records } from "../../../src/audit/verify/records";
+import { canonicalJson } from "../../../src/crypto/canonical-json";
+import { sha256Hex } from "../../../src/crypto/sha256";
 
 it("joins only hashes of 32 bytes", () => {
   expect(() => nodeHash(new Uint8Array(64), new Uint8Array(0))).toThrow("32 bytes");

@@ -3,10 +3,10 @@ import { afterEach, expect, it, vi } from "vitest";
 import { forgetCheckpoint } from "../../../src/audit/log/remembered";
 import { readVote, verifyArchive, verifyVote } from "../../../src/audit/verify/verify-vote";
 import { withKey } from "../../../src/audit/verify/with-key";
-import { checkOpening } from "../../../src/secret/open-totals";
-import { formatCode, keepSheet, readSheet, sheetLink } from "../../../src/secret/sheet";
-import { TrusteeKeys } from "../../../src/secret/trustee-code";
-import { prepareVote } from "../../../src/secret/voter";
+import { prepareVote } from "../../../src/pages/proposal/vote/secret/voter";
+import { checkOpening } from "../../../src/trustee/open-totals";
+import { formatCode, keepSheet, readSheet, sheetLink } from "../../../src/trustee/sheet";
+import { TrusteeKeys } from "../../../src/trustee/trustee-code";
 import { casesOf, PROPOSAL, readCase, serve, unzip } from "./stand-in";
 
 const ARCHIVE = `${PROPOSAL}/ballots/export/archive`;

@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { canonicalJson } from "../../../src/audit/canonical-json";
-import { sha256Hex } from "../../../src/audit/sha256";
 import { countVote } from "../../../src/count/count";
 import { withDefaultRules } from "../../../src/count/defaults";
 import type { Choice, ResultDocument, Rules, VotingSystem } from "../../../src/count/model";
 import { Ratio } from "../../../src/count/ratio";
 import { seededDraw } from "../../../src/count/seeded-draw";
+import { canonicalJson } from "../../../src/crypto/canonical-json";
+import { sha256Hex } from "../../../src/crypto/sha256";
 import { casesOf, SYSTEMS, vector } from "../../vote-fixtures.mjs";
 
 const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");

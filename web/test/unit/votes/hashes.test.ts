@@ -1,8 +1,8 @@
 // Hashes of the browser against the test data of `tally`.
 import { expect, it } from "vitest";
-import { canonicalJson } from "../../../src/audit/canonical-json";
 import { leafHash, merkleRoot } from "../../../src/audit/merkle";
-import { toHex } from "../../../src/audit/sha256";
+import { canonicalJson } from "../../../src/crypto/canonical-json";
+import { toHex } from "../../../src/crypto/sha256";
 import { casesOf, vector } from "../../vote-fixtures.mjs";
 
 for (const row of casesOf("21_jcs_rfc8785_canonical_json")) {

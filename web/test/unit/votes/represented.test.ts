@@ -1,10 +1,10 @@
 // Tests recounts with represented members.
 import { expect, it } from "vitest";
-import { canonicalJson } from "../../../src/audit/canonical-json";
 import { recount } from "../../../src/audit/recount";
-import { sha256Hex } from "../../../src/audit/sha256";
 import { countVote } from "../../../src/count/count";
 import { withDefaultRules } from "../../../src/count/defaults";
+import { canonicalJson } from "../../../src/crypto/canonical-json";
+import { sha256Hex } from "../../../src/crypto/sha256";
 
 const choices = ["For", "Against"];
 const eligible = { weight: "1731", voters: "4", represented: "1" };

@@ -7,7 +7,7 @@ import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { ListItem } from "../../../components/list/list-item";
-import { Await, type Loaded } from "../../../components/loading/await";
+import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { confirm } from "../../../components/overlay/dialog";
@@ -15,6 +15,7 @@ import { toast } from "../../../components/overlay/toast";
 import { Section } from "../../../components/page/page";
 import { Badge } from "../../../components/text/badge";
 import { messages } from "../../../i18n/messages";
+import type { Loaded } from "../../../loaded";
 
 const AuthenticatorDialog = lazy(() => import("./authenticator-dialog"), [], null);
 

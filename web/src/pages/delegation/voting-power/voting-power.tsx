@@ -1,10 +1,11 @@
 import { account } from "../../../api/account/session";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
-import { Await, type Loaded } from "../../../components/loading/await";
+import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Section } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
+import type { Loaded } from "../../../loaded";
 import type { PageProps } from "../../../shell/router";
 import { useStore } from "../../../store";
 import { SpaceLayout } from "../../space/layout";

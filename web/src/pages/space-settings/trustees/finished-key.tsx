@@ -3,10 +3,10 @@ import { formatFingerprint } from "../../../audit/log/note";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
-import { PrintedSheet } from "../../../secret/printed-sheet";
-import type { Place } from "../../../secret/trustee-code";
-import { TrusteeMemory } from "../../../secret/trustee-memory";
 import { groupFingerprint } from "../../../secret/trustees";
+import type { Place } from "../../../trustee/trustee-code";
+import { TrusteeMemory } from "../../../trustee/trustee-memory";
+import { PrintedSheet } from "../../../trustee/views/printed-sheet";
 
 const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
 

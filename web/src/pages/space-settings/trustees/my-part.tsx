@@ -5,13 +5,13 @@ import { fetchLogKey } from "../../../audit/log/public-log";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
+import { ensure, InvalidProofError } from "../../../crypto/invalid-proof";
 import { messages } from "../../../i18n/messages";
-import { CodeForm } from "../../../secret/code-form";
-import { Broken, ensure } from "../../../secret/curve";
-import { keep, kept } from "../../../secret/device-store";
-import { codesOf, keepSheet, type Sheet } from "../../../secret/sheet";
-import { type Place, TrusteeKeys } from "../../../secret/trustee-code";
-import { TrusteeMemory } from "../../../secret/trustee-memory";
+import { keep, kept } from "../../../trustee/device-store";
+import { codesOf, keepSheet, type Sheet } from "../../../trustee/sheet";
+import { type Place, TrusteeKeys } from "../../../trustee/trustee-code";
+import { TrusteeMemory } from "../../../trustee/trustee-memory";
+import { CodeForm } from "../../../trustee/views/code-form";
 import { FinishedKey } from "./finished-key";
 import { RecoverySheet } from "./recovery-sheet";
 
@@ -59,7 +59,7 @@ export default function MyPart({ space, group, userId, reload }: Props) {
     />
   );
   if (problem !== null && isDue) {
-    return problem instanceof Broken ? (
+    return problem instanceof InvalidProofError ? (
       <Notice tone="danger">{text("broken")}</Notice>
     ) : (
       <ErrorNotice problem={problem} reload={() => setProblem(null)} />

@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
 import { messages } from "../../../i18n/messages";
-import { CodeForm } from "../../../secret/code-form";
-import { keep, kept } from "../../../secret/device-store";
-import { PrintedSheet } from "../../../secret/printed-sheet";
-import type { Sheet } from "../../../secret/sheet";
-import { newCode } from "../../../secret/trustee-code";
+import { keep, kept } from "../../../trustee/device-store";
+import type { Sheet } from "../../../trustee/sheet";
+import { newCode } from "../../../trustee/trustee-code";
+import { CodeForm } from "../../../trustee/views/code-form";
+import { PrintedSheet } from "../../../trustee/views/printed-sheet";
 
 const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
 

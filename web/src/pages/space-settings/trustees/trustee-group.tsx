@@ -1,7 +1,6 @@
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
-import { canHash } from "../../../audit/sha256";
 import { ActionButton } from "../../../components/form/action-button";
 import { lazy } from "../../../components/loading/lazy";
 import { confirm } from "../../../components/overlay/dialog";
@@ -10,6 +9,7 @@ import { Section } from "../../../components/page/page";
 import { PersonName } from "../../../connected/person";
 import { RemindButton } from "../../../connected/remind-button";
 import { TrusteeList } from "../../../connected/trustee-list";
+import { canHash } from "../../../crypto/sha256";
 import { formatDate } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
 import { NameTrustees } from "./name-trustees";

@@ -1,6 +1,6 @@
 import type { Schemas } from "../../../api/types";
-import { canonicalJson } from "../../../audit/canonical-json";
 import { withDefaultRules } from "../../../count/defaults";
+import { canonicalJson } from "../../../crypto/canonical-json";
 import type { WeightScale } from "../../../i18n/weights";
 import { unitWeight } from "../../../i18n/weights";
 import type { System } from "../draft-rules";

@@ -9,7 +9,7 @@ type Encrypt = (choice: Choice) => Promise<PendingBallot>;
 
 async function prepare({ id, title, body, rules, choices, endsAt }: Schemas["Proposal"]) {
   const [{ prepareVote }, { data }] = await Promise.all([
-    import("../../../../secret/voter"),
+    import("../secret/voter"),
     api.get("/api/v1/proposals/{id}/ballot/credential", { path: { id } }),
   ]);
   return prepareVote({ id, title, body, rules: rules ?? {}, choices, endsAt }, data);

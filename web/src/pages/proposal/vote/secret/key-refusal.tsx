@@ -1,6 +1,6 @@
+import type { KeyRefusedError } from "../../../../audit/election-key";
 import { Notice } from "../../../../components/page/notice";
 import { messages } from "../../../../i18n/messages";
-import type { KeyRefusedError } from "../../../../secret/election-key";
 import { EarlierCheckpoint } from "../../audit/discrepancies";
 
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");

@@ -2,16 +2,16 @@ import { useEffect, useState } from "preact/hooks";
 import { api } from "../../../../api/client";
 import type { Schemas } from "../../../../api/types";
 import { formatFingerprint } from "../../../../audit/log/note";
-import { canHash } from "../../../../audit/sha256";
 import { ActionButton } from "../../../../components/form/action-button";
 import { ErrorNotice } from "../../../../components/loading/error-notice";
 import { Notice } from "../../../../components/page/notice";
+import { canHash } from "../../../../crypto/sha256";
 import { formatTime } from "../../../../i18n/dates";
 import { messages } from "../../../../i18n/messages";
-import { CodeForm } from "../../../../secret/code-form";
-import type { Opening } from "../../../../secret/open-totals";
-import { codesOf, keepSheet } from "../../../../secret/sheet";
-import { TrusteeKeys } from "../../../../secret/trustee-code";
+import type { Opening } from "../../../../trustee/open-totals";
+import { codesOf, keepSheet } from "../../../../trustee/sheet";
+import { TrusteeKeys } from "../../../../trustee/trustee-code";
+import { CodeForm } from "../../../../trustee/views/code-form";
 import { EarlierCheckpoint } from "../../audit/discrepancies";
 
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
@@ -44,7 +44,7 @@ export default function OpenResult({ proposal: { id, title, body, choices, rules
     if (own === null) {
       return "code";
     }
-    const { checkOpening } = await import("../../../../secret/open-totals");
+    const { checkOpening } = await import("../../../../trustee/open-totals");
     const vote = { id, title, body, choices, rules: rules ?? {} };
     return {
       ...(await checkOpening(vote, own.keys, own.share, (part) => setPercent(Math.floor(part * 100)))),

@@ -1,13 +1,13 @@
 import { useEffect, useId, useState } from "preact/hooks";
-import { Problem } from "../api/problem";
-import { Field } from "../components/form/field";
-import { Form } from "../components/form/form";
-import { type DisplayError, useDescribeError } from "../i18n/errors";
-import { messages } from "../i18n/messages";
-import { keep } from "./device-store";
-import { readSheet, type Sheet } from "./sheet";
+import { Problem } from "../../api/problem";
+import { Field } from "../../components/form/field";
+import { Form } from "../../components/form/form";
+import { type DisplayError, useDescribeError } from "../../i18n/errors";
+import { messages } from "../../i18n/messages";
+import { keep } from "../device-store";
+import { readSheet, type Sheet } from "../sheet";
 
-const text = messages<typeof import("../i18n/secret.en.json")>("secret");
+const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 
 const LONGEST_SHEET = 20_000;
 

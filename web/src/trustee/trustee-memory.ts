@@ -1,4 +1,4 @@
-// What a trustee's device knows beside the code: the group, the key of the log, and the totals that it has opened.
+// A trustee's remembered facts beside the code: the group, the key of the log, and the totals that it has opened.
 // Each fact is a letter and hexadecimal digits, as on the recovery sheet: docs/formats/secret-ballots.md.
 import { keep, kept } from "./device-store";
 

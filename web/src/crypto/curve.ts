@@ -1,19 +1,12 @@
 // The group Ed25519 (RFC 8032, 5.1), written as Belenios writes it. Tests compare it with @noble/curves.
 // BigInt does not take constant time; the sequence of steps does not depend on a secret.
+import { ensure } from "./invalid-proof";
+
 const P = 2n ** 255n - 19n;
 export const ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;
 
 /** Extended coordinates. They can be negative. */
 export type Point = readonly [x: bigint, y: bigint, z: bigint, t: bigint];
-
-/** A message of the protocol does not have its form, or one of its proofs is false. */
-export class Broken extends Error {}
-
-export function ensure(holds: boolean, why: string): asserts holds {
-  if (!holds) {
-    throw new Broken(why);
-  }
-}
 
 export const mod = (number: bigint, by = ORDER): bigint => ((number % by) + by) % by;
 

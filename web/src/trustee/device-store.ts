@@ -1,8 +1,8 @@
-// What a trustee's device keeps. Unlike drafts, it stays after signing out. Browsers can refuse or clear it: the
+// The storage of a trustee's device. Unlike drafts, it stays after signing out. Browsers can refuse or clear it: the
 // recovery sheet is the original.
 import { deviceStorage } from "../storage";
 
-/** What was kept under a name, the newest first. */
+/** The values kept under a name, the newest first. */
 export function kept(name: string): string[] {
   try {
     return JSON.parse(deviceStorage.getItem(`trustee/${name}`) ?? "[]");

@@ -1,13 +1,13 @@
 // Ties the key and the options that a voter is handed to the public log, and the key to those who hold it.
 import type { Schemas } from "../api/types";
-import { canonicalJson } from "../audit/canonical-json";
-import { faultOf, fetchInclusion, type Inclusion } from "../audit/log/inclusion";
-import { formatFingerprint } from "../audit/log/note";
-import type { LogFault } from "../audit/log/remembered";
-import { sha256Hex } from "../audit/sha256";
-import { ensure } from "./curve";
-import type { Election, SecretVote } from "./election";
-import { checkTrustees } from "./trustees";
+import { canonicalJson } from "../crypto/canonical-json";
+import { ensure } from "../crypto/invalid-proof";
+import { sha256Hex } from "../crypto/sha256";
+import type { Election, SecretVote } from "../secret/election";
+import { checkTrustees } from "../secret/trustees";
+import { faultOf, fetchInclusion, type Inclusion } from "./log/inclusion";
+import { formatFingerprint } from "./log/note";
+import type { LogFault } from "./log/remembered";
 
 /** A vote as the voter reads it. */
 export type WordedVote = SecretVote & { title: string; body: string; endsAt: string };

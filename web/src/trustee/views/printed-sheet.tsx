@@ -1,15 +1,15 @@
 import type { ComponentChildren } from "preact";
-import { account } from "../api/account/session";
-import { formatFingerprint } from "../audit/log/note";
-import { saveFile } from "../components/file/save-file";
-import { Icon } from "../components/picture/icon";
-import { QrCode } from "../components/picture/qr-code";
-import { formatDate } from "../i18n/dates";
-import { messages } from "../i18n/messages";
-import { formatCode, sheetLink } from "./sheet";
-import { TrusteeMemory } from "./trustee-memory";
+import { account } from "../../api/account/session";
+import { formatFingerprint } from "../../audit/log/note";
+import { saveFile } from "../../components/file/save-file";
+import { Icon } from "../../components/picture/icon";
+import { QrCode } from "../../components/picture/qr-code";
+import { formatDate } from "../../i18n/dates";
+import { messages } from "../../i18n/messages";
+import { formatCode, sheetLink } from "../sheet";
+import { TrusteeMemory } from "../trustee-memory";
 
-const text = messages<typeof import("../i18n/secret.en.json")>("secret");
+const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 
 interface Props {
   spaceName: string;

@@ -3,8 +3,9 @@ import { api } from "../api/client";
 import { Archive } from "../audit/verify/archive";
 import type { ShownVote } from "../audit/verify/records";
 import { verifyVote } from "../audit/verify/verify-vote";
-import { ensure, ofBase, write } from "./curve";
-import { makeDecryption } from "./decryption";
+import { ofBase, write } from "../crypto/curve";
+import { ensure } from "../crypto/invalid-proof";
+import { makeDecryption } from "../secret/decryption";
 import type { TrusteeKeys } from "./trustee-code";
 
 const CLOCK_ERROR = 60_000;

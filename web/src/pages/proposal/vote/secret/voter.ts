@@ -1,8 +1,8 @@
-// What a voter's device does before it encrypts.
-import type { Schemas } from "../api/types";
-import { prepareEncryption } from "./ballot";
-import { readElection } from "./election";
-import { checkElectionKey, KeyRefusedError, type WordedVote } from "./election-key";
+// Checks the election's key and prepares the encryption on a voter's device.
+import type { Schemas } from "../../../../api/types";
+import { checkElectionKey, KeyRefusedError, type WordedVote } from "../../../../audit/election-key";
+import { prepareEncryption } from "../../../../secret/ballot";
+import { readElection } from "../../../../secret/election";
 
 /** Rejects with a `KeyRefusedError` unless the election is that of this vote, with the key that the log has. */
 export async function prepareVote(vote: WordedVote, handed: Schemas["BallotCredential"]) {

@@ -1,8 +1,9 @@
 // A trustee's code of 22 characters, and the trustee's part in each round of the ceremony.
-import { digest, fromHex, toHex } from "../audit/sha256";
-import { ensure, minus, mod, ofBase, type Point, plus, read, times, write } from "./curve";
-import { base58, hashScalar, type Proof, randomScalar, scalar, sign } from "./proofs";
-import { TrusteeMemory } from "./trustee-memory";
+
+import { minus, mod, ofBase, type Point, plus, read, times, write } from "../crypto/curve";
+import { ensure } from "../crypto/invalid-proof";
+import { digest, fromHex, toHex } from "../crypto/sha256";
+import { base58, hashScalar, type Proof, randomScalar, scalar, sign } from "../secret/proofs";
 import {
   agreementOf,
   type Ceremony,
@@ -16,7 +17,8 @@ import {
   seatOf,
   signedContext,
   valueAt,
-} from "./trustees";
+} from "../secret/trustees";
+import { TrusteeMemory } from "./trustee-memory";
 
 /** The group as the API shows it, and the trustee's seat in it, from 1. */
 export interface Place {

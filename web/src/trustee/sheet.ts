@@ -1,6 +1,7 @@
 // Writes and reads a trustee's code as the recovery sheet has it: docs/formats/secret-ballots.md.
+
+import { BASE58, base58 } from "../secret/proofs";
 import { keep, kept } from "./device-store";
-import { BASE58, base58 } from "./proofs";
 import { TrusteeMemory } from "./trustee-memory";
 
 const BASE32 = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -24,7 +25,7 @@ function inOneCase(code: string): string {
 
 export const formatCode = (code: string): string => inOneCase(code).replace(/.{4}(?=.)/g, "$&-");
 
-/** What the QR code has. Browsers do not send what follows the `#`. */
+/** The link in the QR code. Browsers do not send what follows the `#`. */
 export function sheetLink(origin: string, code: string): string {
   const { group, logKey, facts } = new TrusteeMemory(code);
   const opened = facts.filter((fact) => fact.startsWith("o")).slice(0, MAX_OPENED);

@@ -1,0 +1,10 @@
+import { networkProblem, readProblem } from "../problem";
+
+/** Gets `/log/<path>` without an access token. Throws a `Problem`. */
+export async function fetchLog(path: string): Promise<Response> {
+  const response = await fetch(`/log/${path}`).catch((cause) => Promise.reject(networkProblem(cause)));
+  if (!response.ok) {
+    throw await readProblem(response);
+  }
+  return response;
+}

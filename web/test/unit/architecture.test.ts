@@ -1,0 +1,67 @@
+// Checks that the imports in `src/` run one way.
+import { readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, it } from "vitest";
+
+type Import = readonly [from: string, to: string];
+
+const source = new URL("../../src/", import.meta.url);
+const files = readdirSync(source, { recursive: true, encoding: "utf8" })
+  .filter((file) => /\.tsx?$/.test(file))
+  .map((file) => ({ name: file.replace(/\.tsx?$/, ""), text: readFileSync(new URL(file, source), "utf8") }));
+
+const importsBy = (pattern: RegExp) =>
+  files.flatMap(({ name, text }) =>
+    [...text.matchAll(pattern)].map(([, path = ""]): Import => [name, join(dirname(name), path)]),
+  );
+
+/** The folder or file at the top of `src/`. The generated types import nothing, and count as a folder of their own. */
+const topOf = (name: string) => (name.startsWith("api/contracts/") ? "api/contracts" : name.replace(/\/.*/, ""));
+
+const staticImports = importsBy(/^(?:import|export) (?:[^;"]* from )?"(\.[^"]+)";/gm);
+const folderImports = [...staticImports, ...importsBy(/\bimport\("(\.[^"]+)"\)/g)]
+  .map(([from, to]): Import => [topOf(from), topOf(to)])
+  .filter(([from, to]) => from !== to);
+
+function cyclesIn(imports: readonly Import[]): string[] {
+  const visited = new Set<string>();
+  const visit = (name: string, path: string[]): string[] => {
+    if (path.includes(name)) {
+      return [[...path.slice(path.indexOf(name)), name].join(" > ")];
+    }
+    if (visited.has(name)) {
+      return [];
+    }
+    visited.add(name);
+    return imports.filter(([from]) => from === name).flatMap(([, to]) => visit(to, [...path, name]));
+  };
+  return [...new Set(imports.flatMap(([from]) => visit(from, [])))];
+}
+
+it("has no cycle between files, not even of types", () => {
+  expect(cyclesIn(staticImports)).toEqual([]);
+});
+
+it("has no cycle between folders, not even of lazy imports", () => {
+  expect(cyclesIn(folderImports)).toEqual([]);
+});
+
+it("notices an import that closes a cycle", () => {
+  expect(cyclesIn([...staticImports, ["crypto/sha256", "audit/recount"]])).not.toEqual([]);
+  expect(cyclesIn([...folderImports, ["count", "audit"]])).not.toEqual([]);
+});
+
+it.each([
+  ["api", "components"],
+  ["components", "api"],
+  ["components", "api/contracts"],
+  ["secret", "components"],
+])("keeps %s from importing %s", (from, to) => {
+  expect(folderImports).not.toContainEqual([from, to]);
+});
+
+it("calls fetch only in api/, before the app starts, and in the worker", () => {
+  const callers = files.filter(({ text }) => /\bfetch\(/.test(text)).map(({ name }) => topOf(name));
+
+  expect(new Set(callers)).toEqual(new Set(["api", "early", "worker"]));
+});
