@@ -37,7 +37,7 @@ class ReleasedTypesTest {
     /** The list of this release has no shapes; those of later releases do. */
     private static final Path SHAPES = RELEASES.resolve("685fd273.tally-shapes.txt");
 
-    /** The one exception, which ADR 0087 explains. */
+    /** Provisions is the only record that gains components, as ADR 0087 explains. */
     private static final String LATER_PROVISIONS = " oneMemberOneVote leastBallots secondRound";
 
     @Test

@@ -135,12 +135,12 @@ public final class StrictJson {
         return new StreamConstraintsException(EXPONENT, parser.currentLocation());
     }
 
-    /** What is wrong with a text, in one sentence with its place. */
+    /** Describes a syntax error and its position in one sentence. */
     public static String sentence(JsonProcessingException broken) {
         return fault(broken, null).message();
     }
 
-    /** What is wrong with the text that {@code parser} reads, in one sentence with its place. */
+    /** Describes a syntax error that {@code parser} met, and its position, in one sentence. */
     public static String sentence(JsonProcessingException broken, JsonParser parser) {
         return fault(broken, parser.currentLocation()).message();
     }

@@ -4,7 +4,7 @@ import com.rechain.dao.tally.ballot.Count;
 import java.math.BigInteger;
 import java.util.List;
 
-/** Who can vote and who can be elected. Begin with an {@link Eligible}, and add what applies. */
+/** The eligible voters and candidates. Begin with an {@link Eligible}, and add what applies. */
 public sealed interface Eligibility permits Eligible, AdjustedEligibility {
     /** The weight of all voters together. */
     BigInteger weight();

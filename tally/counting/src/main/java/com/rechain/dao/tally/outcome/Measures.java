@@ -9,7 +9,7 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * What a vote has reached, as its thresholds see it: the weight in favour, against and abstaining,
+ * The totals that a vote's thresholds compare: the weight in favour, against and abstaining,
  * everything that was cast, and everything that was eligible. {@link Arithmetic} compares these
  * numbers with the rules.
  *

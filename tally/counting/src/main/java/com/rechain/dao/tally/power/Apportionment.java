@@ -21,7 +21,7 @@ public final class Apportionment {
 
     private Apportionment() {}
 
-    /** What a part lost by rounding down, and its order among equal losses. */
+    /** The remainder that a part lost by rounding down, and its order among equal losses. */
     private record Claim(int index, BigInteger remainder, byte[] lot) {
         private static final Comparator<Claim> ORDER =
                 Comparator.comparing(Claim::remainder)

@@ -3,7 +3,7 @@ package com.rechain.dao.tally.power;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What a delegation is for. The narrowest one applies: proposal, topic, space, everything. */
+/** The scope of a delegation. The narrowest one applies: proposal, topic, space, everything. */
 public sealed interface Scope {
 
     /** Every space. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can change the end of a vote.
+ * The conditions that change the end of a vote.
  *
  * @param extensionSeconds if the quorum is reached less than this time before the end, the vote
  *     continues for this time after that ballot (OpenZeppelin's GovernorPreventLateQuorum); this

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The settings of a voting system for one vote. */
 public sealed interface Method {
 
-    /** What happens to a ballot with an unusual ranking. */
+    /** The treatment of a ballot with an unusual ranking. */
     enum Handling implements Coded {
         /** It is refused. */
         INVALID,
@@ -52,11 +52,11 @@ public sealed interface Method {
         /** The last in the order of the proposal. */
         REVERSED,
         /**
-         * The one that had less in the latest round in which they differed; if there is none, the
-         * first in the order of the proposal.
+         * The option that had less in the latest round in which they differed; if there is none,
+         * the first in the order of the proposal.
          */
         EARLIER_ROUNDS,
-        /** The one that is drawn by the seed. */
+        /** The option that is drawn by the seed. */
         SEEDED
     }
 
@@ -72,7 +72,7 @@ public sealed interface Method {
         HARE
     }
 
-    /** What happens if the next option costs more than is left. */
+    /** The next step if an option costs more than is left. */
     enum Misfit implements Coded {
         /** Nothing more is funded. */
         STOP,
@@ -130,7 +130,7 @@ public sealed interface Method {
     record Positions(boolean partial, boolean equal, Unranked unranked) implements Method {}
 
     /**
-     * What a ranking can contain, in systems that count in rounds.
+     * The allowed forms of a ranking, in systems that count in rounds.
      *
      * @param partial whether ballots can leave options out at the end
      * @param skippedRanks how many ranks in a row can be left empty before a ballot is exhausted

@@ -2,7 +2,7 @@ package com.rechain.dao.tally.rules;
 
 import com.rechain.dao.tally.json.Coded;
 
-/** What a quorum counts. Other systems differ in this, so the rules always say it. */
+/** The quantity that a quorum counts. Other systems differ in this, so the rules always say it. */
 public enum QuorumBase implements Coded {
     /** All weight cast, abstentions included. */
     CAST,

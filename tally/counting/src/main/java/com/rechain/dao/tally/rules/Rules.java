@@ -288,7 +288,7 @@ public record Rules(
                 .toList();
     }
 
-    /** What can change the end of the vote. */
+    /** The conditions that change the end of the vote. */
     public EndingRule ending() {
         return provisions.ending();
     }

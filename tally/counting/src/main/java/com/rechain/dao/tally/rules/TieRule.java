@@ -2,7 +2,7 @@ package com.rechain.dao.tally.rules;
 
 import com.rechain.dao.tally.json.Coded;
 
-/** What an exact tie leads to. */
+/** The outcome of an exact tie. */
 public enum TieRule implements Coded {
     /** The proposal is defeated. */
     DEFEAT,

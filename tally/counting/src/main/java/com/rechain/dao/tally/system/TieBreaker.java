@@ -117,8 +117,8 @@ final class TieBreaker {
     }
 
     /**
-     * Those of {@code level} that would leave first and differ only by their place in the list.
-     * Only one option, if the rules can decide.
+     * The options in {@code level} that would leave first and differ only by their place in the
+     * list. Only one option, if the rules can decide.
      */
     List<Integer> inseparable(List<Integer> level) {
         return rules.tieBreak() == TieBreak.EARLIER_ROUNDS && edition != Edition.FIRST
@@ -126,7 +126,9 @@ final class TieBreaker {
                 : List.of(leaver(level).option());
     }
 
-    /** Those of {@code level} that had the least in the latest round in which they differed. */
+    /**
+     * The options in {@code level} that had the least in the latest round in which they differed.
+     */
     private List<Integer> leastBefore(List<Integer> level) {
         int least = level.stream().mapToInt(this::place).min().orElseThrow();
         return level.stream().filter(option -> place(option) == least).toList();

@@ -45,7 +45,7 @@ class PresetTest {
         "dao-dao-single, 100, 2, 1, 17, SUCCEEDED",
         "dao-dao-single, 100, 2, 1, 16, NO_QUORUM",
         "dao-dao-single, 100, 6, 6, 20, DEFEATED",
-        // Of the supply, and more than against.
+        // The weight in favour needs a share of the supply, and must exceed that against.
         "realms, 100, 60, 40, 0, SUCCEEDED",
         "realms, 100, 59, 0, 0, DEFEATED",
         "realms, 200, 120, 80, 0, SUCCEEDED",
@@ -90,7 +90,7 @@ class PresetTest {
         assertThat(taken.canonical()).doesNotContain("preset");
     }
 
-    /** Of everything cast, abstentions included, more than 33.4 % with veto brings it down. */
+    /** A proposal fails if vetoes exceed 33.4 % of the weight cast, abstentions included. */
     @ParameterizedTest
     @CsvSource({"500, 166, 334, SUCCEEDED", "500, 165, 335, VETOED", "665, 0, 335, VETOED"})
     void aVetoDefeatsAProposalThatWouldPassInCosmos(

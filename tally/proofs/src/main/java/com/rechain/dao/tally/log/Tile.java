@@ -46,7 +46,7 @@ public record Tile(int level, long index, int width) {
                 .filter(_ -> tile.width > 0 && tile.width <= FULL && tile.path().equals(path));
     }
 
-    /** What follows {@code tile/} in its address, such as {@code 0/x001/x234/067.p/8}. */
+    /** The tile's path below {@code tile/}, such as {@code 0/x001/x234/067.p/8}. */
     public String path() {
         StringBuilder number = new StringBuilder(digits(index));
         for (long rest = index / 1000; rest > 0; rest /= 1000) {

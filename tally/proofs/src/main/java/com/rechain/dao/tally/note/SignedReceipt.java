@@ -10,7 +10,7 @@ public record SignedReceipt(String receipt, String signature) {
     /** The name of all keys that sign receipts. */
     public static final String KEY_NAME = "rechain-dao/receipts";
 
-    /** What is signed: the receipt as the text of a note. */
+    /** The signed text: the receipt as the text of a note. */
     public static String signedText(String receipt) {
         return receipt + "\n";
     }

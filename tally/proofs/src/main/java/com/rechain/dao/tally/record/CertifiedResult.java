@@ -43,7 +43,7 @@ public record CertifiedResult(
         return framed(ResultJson.of(rules, choices, eligible, ruling), electorateRoot);
     }
 
-    /** What the result of a secret vote will say besides its count, while that is encrypted. */
+    /** The result document of a secret vote without its count, while that is encrypted. */
     public String withoutCount(@Nullable String electorateRoot) {
         return framed(JsonNodeFactory.instance.objectNode(), electorateRoot);
     }

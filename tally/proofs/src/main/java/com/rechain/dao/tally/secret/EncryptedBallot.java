@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What counting needs of a ballot.
+ * The parts of an encrypted ballot that counting needs.
  *
  * @param credential the public credential that has signed it
  * @param choices the ciphertexts of all questions

@@ -56,8 +56,8 @@ public record Question(String text, List<String> answers, boolean blank, int min
     }
 
     /**
-     * What an answer proves: for each ciphertext that it is 0 or 1; then that the number of ticks
-     * is allowed; then, if it can be blank, that a blank one has no tick.
+     * The statements that an answer proves: for each ciphertext that it is 0 or 1; then that the
+     * number of ticks is allowed; then, if it can be blank, that a blank one has no tick.
      *
      * @param voter the fingerprint of the election and the credential
      */

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a voter, a trustee or a server can forge, and the checks that find it. */
+/** Forgeries by a voter, a trustee or a server, and the checks that find them. */
 class PublicDataTest {
     /** A point of order 8. */
     private static final String SMALL =

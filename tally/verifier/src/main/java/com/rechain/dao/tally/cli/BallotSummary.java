@@ -4,7 +4,7 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.cli.Election.Ballot;
 import java.math.BigDecimal;
 
-/** What the ballots of an election are like. It decides the default rules. */
+/** The traits of an election's ballots, which decide the default rules. */
 final class BallotSummary {
     private Count total = Count.ZERO;
     private boolean hasEqualRanks;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a BLT, ABIF or PrefLib file says besides its ballots. Options are numbered from 1.
+ * The content of a BLT, ABIF or PrefLib file besides its ballots. Options are numbered from 1.
  *
  * @param withdrawn the options that no ballot counts for
  * @param categories into how many categories ballots sort the options; 0 if they rank them

@@ -29,7 +29,7 @@ final class Verification {
     }
 
     /**
-     * What an archive is, besides its discrepancies.
+     * The facts about an archive, besides its discrepancies.
      *
      * @param isLogged whether the log has the vote from its beginning
      * @param isAnchored whether anything from outside the archive ties it to the platform

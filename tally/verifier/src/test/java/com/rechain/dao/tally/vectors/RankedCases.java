@@ -33,7 +33,7 @@ final class RankedCases {
         VotingSystem system = VotingSystem.of(rules.system());
         PatternTally tally = (PatternTally) system.emptyTally(options);
         for (Given ballot : ballots) {
-            // What is not valid is no ballot.
+            // Invalid choices are not counted.
             if (check(rules, options, ballot.choice()) instanceof BallotCheck.Valid(var choice)) {
                 for (int i = 0; i < ballot.count(); i++) {
                     tally.add(choice, ballot.weight().multiply(BigInteger.valueOf(factor)));

@@ -76,7 +76,7 @@ class SeatsVectorTest {
         return decision;
     }
 
-    /** What each option that is neither elected nor out has as a round begins. */
+    /** The weight of each option that is neither elected nor out as a round begins. */
     private static List<Map<String, String>> hopefuls(Trace.Rounds trace, List<String> names) {
         List<Map<String, String>> rounds = new ArrayList<>();
         List<Integer> elected = new ArrayList<>();

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the verifier cannot check, it refuses with the cause. ArchiveIT has real archives. */
+/** The verifier refuses unusable input and names the cause. ArchiveIT has real archives. */
 class VerifyMainTest {
     private static final String RECEIPT =
             """

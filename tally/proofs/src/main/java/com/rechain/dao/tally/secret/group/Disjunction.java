@@ -25,7 +25,7 @@ public record Disjunction(String context, List<Claim> claims) {
      */
     public record Claim(int from, int to, int value) {}
 
-    /** What the maker of a ciphertext knows. */
+    /** The randomness and the plain value of a ciphertext. */
     public record Opening(BigInteger random, int value) {
         Opening plus(Opening other) {
             return new Opening(random.add(other.random), value + other.value);

@@ -28,7 +28,7 @@ final class Powers {
     static EdwardsPoint sum(List<Term> terms) {
         EdwardsPoint[] byDigit = new EdwardsPoint[MAX_DIGIT + 1];
         terms.forEach(term -> term.of.addByDigit(term.factor, byDigit));
-        // What is added to the running sum at a digit gets into the total that many times.
+        // A point added to the running sum at a digit gets into the total that many times.
         EdwardsPoint running = EdwardsPoint.IDENTITY;
         EdwardsPoint total = EdwardsPoint.IDENTITY;
         for (int digit = MAX_DIGIT; digit > 0; digit--) {

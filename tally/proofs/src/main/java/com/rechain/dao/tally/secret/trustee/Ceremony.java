@@ -50,7 +50,7 @@ public record Ceremony(int threshold, List<Certificate> certificates) {
                         .toList());
     }
 
-    /** What an election publishes of the group. */
+    /** The group's public parameters, as an election publishes them. */
     public JsonNode parameters(List<JsonNode> polynomials, List<JsonNode> shares) {
         ObjectNode json = Messages.object().put("threshold", threshold);
         json.set("certs", Messages.array(certificates, Certificate::toJson));

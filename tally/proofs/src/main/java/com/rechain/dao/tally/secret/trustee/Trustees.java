@@ -28,7 +28,7 @@ public record Trustees(List<Group> groups) {
      * @param key its part of the election's key
      */
     public record Group(int first, int threshold, List<Point> keys, Point key) {
-        /** Those of its trustees whose parts are used; too few if the group has not decrypted. */
+        /** The group's trustees whose parts are used; too few if the group has not decrypted. */
         List<Integer> among(Set<Integer> present) {
             return IntStream.range(first, first + keys.size())
                     .filter(present::contains)

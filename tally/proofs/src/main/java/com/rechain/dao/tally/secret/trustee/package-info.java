@@ -1,5 +1,5 @@
 /**
- * Those who hold the key: the server alone, or with a group of which some are enough (Pedersen).
+ * The holders of the key: the server alone, or with a group of which some are enough (Pedersen).
  * The members of a group make its key together in three rounds, and none of them ever has all of
  * it.
  */

@@ -122,7 +122,9 @@ public final class CheckpointCheck {
                 earlier.size());
     }
 
-    /** The one of {@code keys} that is named like the origin of a checkpoint, and has signed it. */
+    /**
+     * The key among {@code keys} that is named like the origin of a checkpoint, and has signed it.
+     */
     public static Optional<NoteKey> signer(SignedNote note, List<NoteKey> keys) {
         return keys.stream()
                 .filter(key ->

@@ -43,7 +43,7 @@ public final class ElectorateCheck {
     private final BigInteger oneVote;
     private BigInteger total = BigInteger.ZERO;
 
-    /** What an entry says that it has received, and the flows that were read for it. */
+    /** The delegated weight that an entry claims, and the flows that were read for it. */
     private record Delegate(BigInteger received, String sourcesRoot, MerkleTree sources) {}
 
     /**

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a receipt says.
+ * The fields of a receipt.
  *
  * @param hash the hash that it names
  * @param isPlain whether it has the fields of a receipt and nothing else

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an operator can hand a voter before the ballot, and a trustee before the decryption. */
+/** Forged responses for a voter before the ballot, and a trustee before the decryption. */
 final class ForgedAnswers {
     private static final String NOT_IN_LOG = "is not the one in its log";
 

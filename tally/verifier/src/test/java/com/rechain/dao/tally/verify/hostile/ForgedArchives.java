@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/**
- * What an operator can show an auditor, with the true key of the log unless a case says otherwise.
- */
+/** Forged archives for an auditor, with the true key of the log unless a case says otherwise. */
 final class ForgedArchives {
     static final String WITH_INVITEES = "{\"inviteesEligible\":true}";
     static final String QUORUM_OF_FIVE =

@@ -107,7 +107,7 @@ record HostileCase(String name, ObjectNode known, Map<String, byte[]> answers) {
         return packed.toByteArray();
     }
 
-    /** What follows a "|" is a second name, in the extra field for Unicode paths. */
+    /** The text after a "|" is a second name, in the extra field for Unicode paths. */
     private static ZipEntry entry(String names) {
         String[] both = names.split("[|]", -1);
         ZipEntry entry = new ZipEntry(both[0]);

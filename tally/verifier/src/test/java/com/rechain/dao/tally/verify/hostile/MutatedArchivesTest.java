@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever is still VERIFIED after a mutation means the same vote. */
+/** An archive that is still VERIFIED after a mutation means the same vote. */
 class MutatedArchivesTest {
     @AutoClose private final StandIn platform = new StandIn();
     @TempDir private Path folder;

@@ -34,7 +34,7 @@ final class Mutator {
                     "replaced.jsonl",
                     "credentials.txt");
 
-    /** What the operator does with the log. */
+    /** The operator's treatment of the log. */
     enum Log {
         UNTOUCHED,
         SIGNED_ANEW,

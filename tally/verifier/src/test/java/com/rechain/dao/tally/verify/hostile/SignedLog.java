@@ -106,7 +106,7 @@ final class SignedLog {
     }
 
     /**
-     * What the platform serves, by path. The tiles are whole; a stand-in cuts them to their width.
+     * The platform's responses, by path. The tiles are whole; a stand-in cuts them to their width.
      */
     Map<String, byte[]> answers() {
         ByteArrayOutputStream bundle = new ByteArrayOutputStream();

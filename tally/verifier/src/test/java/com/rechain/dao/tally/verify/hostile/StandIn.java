@@ -36,7 +36,7 @@ final class StandIn implements AutoCloseable {
     private final HttpServer server;
     private volatile Map<String, byte[]> answers = Map.of();
 
-    /** What a command has printed, and its exit status. */
+    /** The output of a command, and its exit status. */
     record Ran(int status, String output) {}
 
     StandIn() {
