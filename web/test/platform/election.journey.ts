@@ -6,6 +6,7 @@ import { PNG } from "pngjs";
 import { expect, it, vi } from "vitest";
 import { expectAccessible, journeyOnPlatform } from "../journeys/harness";
 import { createSpace, mailTo, PHONE, Phone, registerUser } from "./mailbox";
+import { picture } from "./picture";
 
 const { open } = journeyOnPlatform();
 vi.setConfig({ testTimeout: 900_000 });
@@ -46,6 +47,7 @@ async function writeElection(phone, space) {
     }
     await phone.fill(`Candidate ${i + 1}`, name);
   }
+  await picture(phone.page, "election", "h1");
   await phone.page.getByText("Photo and statement").nth(2).tap();
   await phone.fill("Statement of Chen Wei", "I have kept the books for six years.");
   await expectAccessible(phone.page);
@@ -149,6 +151,8 @@ it("elects three of five", async () => {
   await blank.sees("Your choice is not sent yet.");
   await blank.sees(/Opened by 2 of 3 trustees/);
   await vote(blank, []);
+  await undecided.sees(/Opened by 2 of 3 trustees/);
+  await picture(undecided.page, "secret-ballot", ".my-vote");
   await vote(undecided, ["Dana Levi"]);
   await undecided.tap("button", "Change my vote");
   await vote(undecided, ["Bruno Costa", "Chen Wei"], "Replace my vote");
@@ -192,6 +196,7 @@ it("elects three of five", async () => {
   await admin.tap("link", /^Check the result/);
   await admin.tap("button", "Count all votes");
   await admin.sees("Verified: the result follows from the recorded ballots.");
+  await picture(admin.page, "check", "h1");
   if (process.env.ARCHIVES) {
     await (await download(admin, "Download the archive")).saveAs(`${process.env.ARCHIVES}/secret-in-browser.zip`);
   }

@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { it } from "vitest";
 import { journeyOnPlatform } from "../journeys/harness";
+import { picture } from "./picture";
 
 const { open } = journeyOnPlatform();
 
@@ -9,14 +10,6 @@ const WIDE = { viewport: { width: 1000, height: 700 } };
 const PHONE = { viewport: { width: 390, height: 920 }, deviceScaleFactor: 1.5 };
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
-
-async function picture(page: Page, name: string): Promise<void> {
-  const folder = process.env.PICTURES;
-  if (folder) {
-    await page.evaluate(() => document.fonts.ready);
-    await page.screenshot({ path: `${folder}/${name}.png` });
-  }
-}
 
 it("an organizer founds a space, invites 300 people, and writes the first proposal", async () => {
   const name = "Allotments on Mill Lane";

@@ -26,9 +26,9 @@ class OptionalSettingsTest {
             Pattern.compile("@ConfigProperty\\(\\s*name = \"([^\"]+)\"\\)\\s+Optional");
     private static final Pattern VARIABLE = Pattern.compile("\\b(DAO_[A-Z0-9_]*[A-Z0-9])\\b");
 
-    /** Settings of the load lab, and of a Redis other than that of compose.yaml. */
+    /** Settings of the load lab, of tests, and of a Redis other than that of compose.yaml. */
     private static final Pattern NOT_FOR_COMPOSE =
-            Pattern.compile("DAO_PERF_.*|DAO_TOKEN|DAO_REDIS_(MODE|MASTER_NAME)");
+            Pattern.compile("DAO_(PERF|CI|CLUSTER)_.*|DAO_TOKEN|DAO_REDIS_(MODE|MASTER_NAME)");
 
     private static final Map<String, String> LISTED = SettingsList.read("optional.txt");
 
