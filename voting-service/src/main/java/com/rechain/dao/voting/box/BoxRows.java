@@ -6,7 +6,6 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.rules.Rules;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -70,39 +69,22 @@ public final class BoxRows {
     /** Stores a new box; an existing one does not change. */
     public static void insert(Connection connection, Box box, @Nullable String title)
             throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            Columns.set(insert, 1, box.proposalId());
-            Columns.set(insert, 2, box.spaceId());
-            insert.setString(3, TextListJson.json(box.choices()));
-            insert.setString(4, box.rules().canonical());
-            insert.setString(5, box.rulesHash());
-            Columns.set(insert, 6, box.startsAt());
-            Columns.set(insert, 7, box.scheduledEnd());
-            Columns.set(insert, 8, box.scheduledEnd());
-            Columns.set(insert, 9, box.publishedAt());
-            insert.setString(10, TextListJson.json(box.labels()));
-            insert.setString(11, title);
-            insert.executeUpdate();
-        }
+        Sql.of(INSERT)
+                .with(box.proposalId(), box.spaceId(), TextListJson.json(box.choices()))
+                .with(box.rules().canonical(), box.rulesHash(), box.startsAt())
+                .with(box.scheduledEnd(), box.scheduledEnd(), box.publishedAt())
+                .with(TextListJson.json(box.labels()), title)
+                .update(connection);
     }
 
     /** Adds the title of the proposal; an existing one does not change. */
     public static void addTitle(Connection connection, UUID proposalId, String title)
             throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(ADD_TITLE)) {
-            update.setString(1, title);
-            Columns.set(update, 2, proposalId);
-            update.executeUpdate();
-        }
+        Sql.of(ADD_TITLE).with(title, proposalId).update(connection);
     }
 
     public static Optional<Box> find(Connection connection, UUID proposalId) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(FIND)) {
-            Columns.set(select, 1, proposalId);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() ? Optional.of(read(row)) : Optional.empty();
-            }
-        }
+        return Sql.of(FIND).with(proposalId).first(connection, BoxRows::read);
     }
 
     public static Optional<BoxStatus> status(Connection connection, UUID proposalId)
@@ -142,12 +124,7 @@ public final class BoxRows {
      */
     public static boolean move(Connection connection, UUID proposalId, BoxState from, BoxState to)
             throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(MOVE)) {
-            update.setString(1, to.name());
-            Columns.set(update, 2, proposalId);
-            update.setString(3, from.name());
-            return update.executeUpdate() == 1;
-        }
+        return Sql.of(MOVE).with(to, proposalId, from).update(connection) == 1;
     }
 
     /**
@@ -167,51 +144,32 @@ public final class BoxRows {
 
     /** Moves the end of an open box. The transaction must hold its lock. */
     public static void moveEnd(Connection connection, WindowMoved moved) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(MOVE_END)) {
-            Columns.set(update, 1, moved.endsAt());
-            update.setString(2, moved.reason().name());
-            Columns.set(update, 3, moved.proposalId());
-            if (update.executeUpdate() != 1) {
-                throw new SQLException("a box was not open although it was locked");
-            }
+        Sql move = Sql.of(MOVE_END).with(moved.endsAt(), moved.reason(), moved.proposalId());
+        if (move.update(connection) != 1) {
+            throw new SQLException("a box was not open although it was locked");
         }
     }
 
     /** Closes a box whose ballots are final; returns false if it is in another state. */
     public static boolean close(Connection connection, UUID proposalId, String outcome)
             throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(CLOSE)) {
-            update.setString(1, outcome);
-            Columns.set(update, 2, proposalId);
-            return update.executeUpdate() == 1;
-        }
+        return Sql.of(CLOSE).with(outcome, proposalId).update(connection) == 1;
     }
 
     /** Cancels a vote without a result; returns false if it has one. */
     public static boolean cancel(Connection connection, UUID proposalId) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(CANCEL)) {
-            Columns.set(update, 1, proposalId);
-            return update.executeUpdate() == 1;
-        }
+        return Sql.of(CANCEL).with(proposalId).update(connection) == 1;
     }
 
     /** Boxes in {@code state} whose window ended at or before {@code endedBy}, oldest first. */
     public static List<UUID> ended(
             Connection connection, BoxState state, Instant endedBy, int limit) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(ENDED)) {
-            select.setString(1, state.name());
-            Columns.set(select, 2, endedBy);
-            select.setInt(3, limit);
-            return Columns.ids(select);
-        }
+        return Sql.of(ENDED).with(state, endedBy, limit).ids(connection);
     }
 
     /** Boxes that accept ballots, sorted by their end. */
     public static List<UUID> open(Connection connection, int limit) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(OPEN)) {
-            select.setInt(1, limit);
-            return Columns.ids(select);
-        }
+        return Sql.of(OPEN).with(limit).ids(connection);
     }
 
     private static Sql statuses(Collection<UUID> ids, String lock) {

@@ -9,12 +9,11 @@ import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.voting.box.Box;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** The SQL that adds up tallies, from the counters or from the ballots. */
 public final class TallyRows {
@@ -57,10 +56,11 @@ public final class TallyRows {
     /** The running tally. Reads a few rows, however many ballots there are. */
     public static Tally running(Connection connection, Box box) throws SQLException {
         Tally tally = box.emptyTally();
-        try (PreparedStatement select = connection.prepareStatement(COUNTERS)) {
-            Columns.set(select, 1, box.proposalId());
-            add(tally, select, counter -> ofCounter(box, counter));
-        }
+        add(
+                tally,
+                connection,
+                Sql.of(COUNTERS).with(box.proposalId()),
+                counter -> ofCounter(box, counter));
         return tally;
     }
 
@@ -88,12 +88,7 @@ public final class TallyRows {
         UUID after = Ids.BEFORE_ALL;
         while (!after.equals(Ids.AFTER_ALL)) {
             UUID last = endOfPart(connection, box.proposalId(), after, part).orElse(Ids.AFTER_ALL);
-            try (PreparedStatement select = connection.prepareStatement(sql)) {
-                Columns.set(select, 1, box.proposalId());
-                Columns.set(select, 2, after);
-                Columns.set(select, 3, last);
-                add(tally, select, box::valid);
-            }
+            add(tally, connection, Sql.of(sql).with(box.proposalId(), after, last), box::valid);
             after = last;
         }
         return tally;
@@ -101,12 +96,8 @@ public final class TallyRows {
 
     private static Optional<UUID> endOfPart(
             Connection connection, UUID proposalId, UUID after, int part) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(END_OF_PART)) {
-            Columns.set(select, 1, proposalId);
-            Columns.set(select, 2, after);
-            select.setInt(3, part - 1);
-            return Columns.ids(select).stream().findFirst();
-        }
+        return Sql.of(END_OF_PART).with(proposalId, after, part - 1).ids(connection).stream()
+                .findFirst();
     }
 
     /**
@@ -115,12 +106,7 @@ public final class TallyRows {
      */
     public static Optional<Instant> lastFirstCast(Connection connection, UUID proposalId)
             throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(LAST)) {
-            Columns.set(select, 1, proposalId);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() ? Optional.of(Columns.instant(row, 1)) : Optional.empty();
-            }
-        }
+        return Sql.of(LAST).with(proposalId).first(connection, row -> Columns.instant(row, 1));
     }
 
     /** Adds the change of a counter to a tally. */
@@ -128,19 +114,15 @@ public final class TallyRows {
         tally.add(ofCounter(box, counter), change);
     }
 
-    private static void add(Tally tally, PreparedStatement select, ChoiceReader reader)
+    private static void add(
+            Tally tally, Connection connection, Sql counts, Function<String, Choice> choices)
             throws SQLException {
-        try (ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                Count count = new Count(Columns.number(row, 2), row.getLong(3));
-                tally.add(reader.choice(row.getString(1)), count);
-            }
-        }
-    }
-
-    /** Reads the choice from the first column of a row. */
-    private interface ChoiceReader {
-        Choice choice(String column);
+        counts.forEach(
+                connection,
+                row ->
+                        tally.add(
+                                choices.apply(row.getString(1)),
+                                new Count(Columns.number(row, 2), row.getLong(3))));
     }
 
     private static Choice ofCounter(Box box, String counter) {

@@ -1,12 +1,10 @@
 package com.rechain.dao.voting.box.electorate;
 
 import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.electorate.VoterView.FlowView;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -33,24 +31,16 @@ final class FlowRows {
 
     private static List<FlowView> shown(Connection connection, String column, FlowQuery query)
             throws SQLException {
-        List<FlowView> flows = new ArrayList<>();
-        try (PreparedStatement select = connection.prepareStatement(SHOWN.formatted(column))) {
-            Columns.set(select, 1, query.proposalId());
-            Columns.set(select, 2, query.voterId());
-            select.setInt(3, query.after());
-            select.setInt(4, query.limit());
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    flows.add(
-                            new FlowView(
-                                    row.getInt(1),
-                                    Columns.id(row, 2),
-                                    Columns.number(row, 3).toString(),
-                                    row.getString(4),
-                                    Columns.idOrNull(row, 5)));
-                }
-            }
-        }
-        return flows;
+        return Sql.of(SHOWN.formatted(column))
+                .with(query.proposalId(), query.voterId(), query.after(), query.limit())
+                .list(
+                        connection,
+                        row ->
+                                new FlowView(
+                                        row.getInt(1),
+                                        Columns.id(row, 2),
+                                        Columns.number(row, 3).toString(),
+                                        row.getString(4),
+                                        Columns.idOrNull(row, 5)));
     }
 }

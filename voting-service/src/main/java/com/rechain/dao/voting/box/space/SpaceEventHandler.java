@@ -4,11 +4,10 @@ import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -51,11 +50,11 @@ public class SpaceEventHandler implements EventHandler {
 
     private static int store(Connection connection, SpaceVisibilityEvent space)
             throws SQLException {
-        try (PreparedStatement store = connection.prepareStatement(STORE)) {
-            Columns.set(store, 1, space.spaceId());
-            store.setString(2, space.visibility());
-            store.setLong(3, space.version() == null ? 0 : space.version());
-            return store.executeUpdate();
-        }
+        return Sql.of(STORE)
+                .with(
+                        space.spaceId(),
+                        space.visibility(),
+                        space.version() == null ? 0 : space.version())
+                .update(connection);
     }
 }

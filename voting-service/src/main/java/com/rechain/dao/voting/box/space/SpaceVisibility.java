@@ -10,12 +10,10 @@ import com.rechain.dao.platform.domain.space.SpaceLookup;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
-import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +27,7 @@ public class SpaceVisibility {
     private static final String PRIVATE = "PRIVATE";
     private static final String FIND = "SELECT visibility FROM space_visibility WHERE space_id = ?";
     private static final String SPACE = "space";
-    // Short: if an invalidation may be lost, a private space is shown for that long.
+    // The lifetime is short: after a lost invalidation, a private space is shown that long.
     private static final Duration TTL = Duration.ofSeconds(5);
     private static final long MAX_BYTES = 4_000_000;
     private static final int WARMED = 200;
@@ -90,11 +88,6 @@ public class SpaceVisibility {
     }
 
     private static Optional<String> find(Connection connection, UUID spaceId) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(FIND)) {
-            Columns.set(select, 1, spaceId);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
-            }
-        }
+        return Sql.of(FIND).with(spaceId).first(connection, row -> row.getString(1));
     }
 }

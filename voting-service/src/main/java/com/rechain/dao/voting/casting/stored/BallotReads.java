@@ -6,16 +6,14 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.log.LogSigner;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,9 +36,9 @@ public class BallotReads {
             """;
     private static final String MINE =
             COLUMNS + "WHERE ballot.proposal_id = ? AND ballot.voter_id = ?";
-    // Ballots are sorted by the time of their voter's first ballot, so that a replaced ballot does
-    // not move while clients read page after page. The first condition gives the optimisers a range
-    // of the index, the second the exact place within one instant.
+    // Ballots are sorted by the time of their voter's first ballot, so that a replaced ballot
+    // does not move while clients read page after page. The first condition gives the optimisers a
+    // range of the index, the second the exact position within one instant.
     private static final String OF_PROPOSAL =
             COLUMNS
                     + """
@@ -71,62 +69,41 @@ public class BallotReads {
     }
 
     public Optional<MyBallot> mine(Box box, UUID voterId) {
-        return reads.read(
-                        connection -> {
-                            try (PreparedStatement select = connection.prepareStatement(MINE)) {
-                                Columns.set(select, 1, box.proposalId());
-                                Columns.set(select, 2, voterId);
-                                return rows(select).stream().findFirst();
-                            }
-                        })
+        return reads.read(connection ->
+                        Sql.of(MINE)
+                                .with(box.proposalId(), voterId)
+                                .first(connection, BallotReads::listed))
                 .map(this::withReceipt);
     }
 
     /** Current ballots of a proposal, sorted by each voter's first ballot, newest first. */
     public Page<PublicBallot> ofProposal(Box box, int limit, @Nullable String cursor) {
         List<Listed> rows = page(OF_PROPOSAL, box.proposalId(), limit, cursor);
-        return Page.of(rows, limit, last -> Cursor.encode(last.place(), last.ballot().voterId()))
+        return Page.of(
+                        rows,
+                        limit,
+                        last -> Cursor.encode(last.firstCastAt(), last.ballot().voterId()))
                 .map(Listed::ballot);
     }
 
     /** Current ballots of a voter, sorted by the first ballot on each proposal, newest first. */
     public Page<MyBallot> ofVoter(UUID voterId, int limit, @Nullable String cursor) {
         List<Listed> rows = page(OF_VOTER, voterId, limit, cursor);
-        return Page.of(rows, limit, last -> Cursor.encode(last.place(), last.proposalId()))
+        return Page.of(rows, limit, last -> Cursor.encode(last.firstCastAt(), last.proposalId()))
                 .map(this::withReceipt);
     }
 
     /** A ballot and the instant by which it is sorted. */
-    record Listed(UUID proposalId, PublicBallot ballot, String receipt, Instant place) {}
+    record Listed(UUID proposalId, PublicBallot ballot, String receipt, Instant firstCastAt) {}
 
     private List<Listed> page(String sql, UUID of, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
         Instant castAt = after == null ? END_OF_TIME : after.instant(0);
         UUID id = after == null ? Ids.AFTER_ALL : after.uuid(1);
-        return replica.read(connection -> page(connection, sql, of, castAt, id, limit + 1));
-    }
-
-    private static List<Listed> page(
-            Connection connection, String sql, UUID of, Instant castAt, UUID id, int limit)
-            throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(sql)) {
-            Columns.set(select, 1, of);
-            Columns.set(select, 2, castAt);
-            Columns.set(select, 3, castAt);
-            Columns.set(select, 4, id);
-            select.setInt(5, limit);
-            return rows(select);
-        }
-    }
-
-    private static List<Listed> rows(PreparedStatement select) throws SQLException {
-        List<Listed> ballots = new ArrayList<>();
-        try (ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                ballots.add(listed(row));
-            }
-        }
-        return ballots;
+        return replica.read(connection ->
+                Sql.of(sql)
+                        .with(of, castAt, castAt, id, limit + 1)
+                        .list(connection, BallotReads::listed));
     }
 
     static Listed listed(ResultSet row) throws SQLException {

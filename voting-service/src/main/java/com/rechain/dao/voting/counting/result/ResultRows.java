@@ -1,9 +1,8 @@
 package com.rechain.dao.voting.counting.result;
 
 import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,37 +28,32 @@ public final class ResultRows {
 
     /** Claims the result for this transaction; returns false if another one is certifying it. */
     public static boolean claim(Connection connection, UUID proposalId) throws SQLException {
-        try (PreparedStatement claim = connection.prepareStatement(CLAIM)) {
-            Columns.set(claim, 1, proposalId);
-            return !Columns.ids(claim).isEmpty();
-        }
+        return !Sql.of(CLAIM).with(proposalId).ids(connection).isEmpty();
     }
 
     public static void insert(Connection connection, StoredResult result) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            Columns.set(insert, 1, result.proposalId());
-            insert.setString(2, result.outcome());
-            insert.setString(3, result.document());
-            insert.setString(4, result.resultHash());
-            Columns.set(insert, 5, result.certifiedAt());
-            insert.executeUpdate();
-        }
+        Sql.of(INSERT)
+                .with(
+                        result.proposalId(),
+                        result.outcome(),
+                        result.document(),
+                        result.resultHash(),
+                        result.certifiedAt())
+                .update(connection);
     }
 
-    public static Optional<StoredResult> find(Connection connection, UUID proposalId) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(FIND)) {
-            Columns.set(select, 1, proposalId);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next()
-                        ? Optional.of(
+    public static Optional<StoredResult> find(Connection connection, UUID proposalId)
+            throws SQLException {
+        return Sql.of(FIND)
+                .with(proposalId)
+                .first(
+                        connection,
+                        row ->
                                 new StoredResult(
                                         Columns.id(row, 1),
                                         row.getString(2),
                                         row.getString(3),
                                         row.getString(4),
-                                        Columns.instant(row, 5)))
-                        : Optional.empty();
-            }
-        }
+                                        Columns.instant(row, 5)));
     }
 }

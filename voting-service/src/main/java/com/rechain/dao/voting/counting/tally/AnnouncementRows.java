@@ -6,7 +6,6 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.json.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -69,31 +68,21 @@ final class AnnouncementRows {
      */
     static List<UUID> unannounced(Connection connection, List<UUID> proposalIds)
             throws SQLException {
-        try (PreparedStatement select =
-                connection.prepareStatement(STANDING.formatted(Sql.marks(proposalIds.size())))) {
-            for (int i = 0; i < proposalIds.size(); i++) {
-                Columns.set(select, i + 1, proposalIds.get(i));
-            }
-            return standings(select).entrySet().stream()
-                    .filter(one -> one.getValue().isUnannounced())
-                    .map(Map.Entry::getKey)
-                    .toList();
-        }
+        Map<UUID, Standing> standings = new HashMap<>();
+        Sql.of(STANDING.formatted(Sql.marks(proposalIds.size())))
+                .with(proposalIds.toArray())
+                .forEach(connection, row -> add(standings, row));
+        return standings.entrySet().stream()
+                .filter(one -> one.getValue().isUnannounced())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    private static Map<UUID, Standing> standings(PreparedStatement select) throws SQLException {
-        Map<UUID, Standing> standings = new HashMap<>();
-        try (ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                byte[] announced = row.getBytes(5);
-                Count count = new Count(Columns.number(row, 3), row.getLong(4));
-                standings
-                        .computeIfAbsent(
-                                Columns.id(row, 1), _ -> new Standing(new HashMap<>(), announced))
-                        .add(row.getString(2), count);
-            }
-        }
-        return standings;
+    private static void add(Map<UUID, Standing> standings, ResultSet row) throws SQLException {
+        byte[] announced = row.getBytes(5);
+        standings
+                .computeIfAbsent(Columns.id(row, 1), _ -> new Standing(new HashMap<>(), announced))
+                .add(row.getString(2), new Count(Columns.number(row, 3), row.getLong(4)));
     }
 
     /** A proposal's counters without zeros, and the fingerprint that was announced last. */

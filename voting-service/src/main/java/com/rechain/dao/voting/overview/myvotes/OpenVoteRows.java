@@ -42,9 +42,9 @@ final class OpenVoteRows {
 
     private OpenVoteRows() {}
 
-    /** The place of a vote in the list. */
+    /** The position of a vote in the list. */
     record Position(Instant endsAt, UUID spaceId, UUID proposalId) {
-        /** The place after {@code cursor}. Votes that have ended meanwhile are skipped. */
+        /** The position after {@code cursor}. Votes that have ended meanwhile are skipped. */
         static Position after(@Nullable String cursor, Instant now) {
             Position ended = new Position(now, Ids.AFTER_ALL, Ids.AFTER_ALL);
             if (cursor == null) {

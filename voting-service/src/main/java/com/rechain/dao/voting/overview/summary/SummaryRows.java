@@ -42,7 +42,7 @@ final class SummaryRows {
     /** Filters the ids to the votes in which the voter has a ballot. */
     static List<UUID> voted(Connection connection, UUID voterId, List<UUID> ids)
             throws SQLException {
-        return among(Sql.of(VOTED).with(voterId), ids).list(connection, row -> Columns.id(row, 1));
+        return among(Sql.of(VOTED).with(voterId), ids).ids(connection);
     }
 
     /** The certified documents by proposal. */

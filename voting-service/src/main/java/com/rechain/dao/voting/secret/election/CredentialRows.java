@@ -23,7 +23,7 @@ public final class CredentialRows {
 
     /** The public credential of an entry of the electorate. */
     public record Listed(UUID voterId, String credential) {
-        /** Its line in an archive. */
+        /** The credential's line in an archive. */
         public String line() {
             return voterId + " " + credential;
         }

@@ -82,14 +82,14 @@ public final class SecretElectionRows {
                                         totals(row.getString(6))));
     }
 
-    /** Empty before the vote opens, and after it has ended. */
+    /** The sealed keys; empty before the vote opens, and after it has ended. */
     public static Optional<byte[]> sealedKeys(Connection connection, UUID proposalId)
             throws SQLException {
         return Sql.of(KEYS).with(proposalId).first(connection, row -> row.getBytes(1));
     }
 
     public static List<UUID> due(Connection connection, Instant now) throws SQLException {
-        return Sql.of(DUE).with(now).list(connection, row -> Columns.id(row, 1));
+        return Sql.of(DUE).with(now).ids(connection);
     }
 
     /** Finds a row if {@link #due} would. */
@@ -129,7 +129,7 @@ public final class SecretElectionRows {
         return Sql.of(WAKE).with(now, proposalId).update(connection);
     }
 
-    /** Returns false if it is stored already. */
+    /** Returns false if the tally is stored already. */
     public static boolean storeTally(Connection connection, UUID proposalId, String tally)
             throws SQLException {
         return Sql.of(TALLY).with(tally, proposalId).update(connection) == 1;
@@ -151,7 +151,7 @@ public final class SecretElectionRows {
         return Sql.of(END).with(text, proposalId).update(connection);
     }
 
-    /** The first one of an owner stays. */
+    /** The first decryption of an owner stays. */
     public static int addDecryption(Connection connection, UUID proposalId, int owner, String text)
             throws SQLException {
         return Sql.of(ADD_DECRYPTION).with(proposalId, owner, text).update(connection);

@@ -8,8 +8,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -83,17 +81,6 @@ public final class Columns {
             throws SQLException {
         int value = row.getInt(column);
         return row.wasNull() ? null : value;
-    }
-
-    /** The ids in the first column of all rows that {@code select} finds. */
-    public static List<UUID> ids(PreparedStatement select) throws SQLException {
-        List<UUID> ids = new ArrayList<>();
-        try (ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                ids.add(id(row, 1));
-            }
-        }
-        return ids;
     }
 
     /** {@code instant} as the driver stores it in a {@code DATETIME(6)}. */

@@ -84,6 +84,26 @@ public final class Sql {
         }
     }
 
+    /** The ids in the first column of all rows. */
+    public List<UUID> ids(Connection connection) throws SQLException {
+        return list(connection, row -> Columns.id(row, 1));
+    }
+
+    /** Takes the rows of {@link #forEach}. */
+    public interface RowHandler {
+        void handle(ResultSet row) throws SQLException;
+    }
+
+    /** Passes each row to {@code handler}, without building a list. */
+    public void forEach(Connection connection, RowHandler handler) throws SQLException {
+        try (PreparedStatement statement = prepare(connection);
+                ResultSet row = statement.executeQuery()) {
+            while (row.next()) {
+                handler.handle(row);
+            }
+        }
+    }
+
     /** The first row, if there is one. */
     public <T> Optional<T> first(Connection connection, SqlFunction<ResultSet, T> form)
             throws SQLException {

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.electorate.store.Voter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -33,11 +34,7 @@ final class FrozenEntryRows {
 
     /** Deletes up to {@code limit} entries; returns how many were deleted. */
     static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
-        try (PreparedStatement clear = connection.prepareStatement(CLEAR)) {
-            Columns.set(clear, 1, proposalId);
-            clear.setInt(2, limit);
-            return clear.executeUpdate();
-        }
+        return Sql.of(CLEAR).with(proposalId, limit).update(connection);
     }
 
     static void insert(Connection connection, UUID proposalId, List<Voter> voters)
@@ -68,21 +65,16 @@ final class FrozenEntryRows {
             WeightScale scale,
             Instant now)
             throws SQLException {
-        try (PreparedStatement ready = connection.prepareStatement(READY)) {
-            ready.setLong(1, totals.voters());
-            Columns.set(ready, 2, totals.totalWeight());
-            ready.setBytes(3, totals.merkleRoot());
-            Columns.set(ready, 4, now);
-            ready.setInt(5, scale.decimals());
-            ready.setString(6, scale.unit());
-            ready.setLong(7, totals.proxies());
-            Columns.set(ready, 8, lease.proposalId());
-            Columns.set(ready, 9, lease.owner());
-            if (ready.executeUpdate() != 1) {
-                throw new LeaseLostException(lease.proposalId());
-            }
-            return 1;
+        int changed =
+                Sql.of(READY)
+                        .with(totals.voters(), totals.totalWeight().toString(), totals.merkleRoot())
+                        .with(now, scale.decimals(), scale.unit())
+                        .with(totals.proxies(), lease.proposalId(), lease.owner())
+                        .update(connection);
+        if (changed != 1) {
+            throw new LeaseLostException(lease.proposalId());
         }
+        return changed;
     }
 
     private static byte @Nullable [] bytes(@Nullable String hex) {

@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.box.electorate.freeze;
 
 import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.power.Flow;
 import java.sql.Connection;
@@ -54,24 +55,12 @@ final class FrozenFlowRows {
     /** Deletes up to {@code limit} rows of each table; returns the larger number. */
     static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
         return Math.max(
-                clear(connection, CLEAR, proposalId, limit),
-                clear(connection, CLEAR_VIA, proposalId, limit));
-    }
-
-    private static int clear(Connection connection, String sql, UUID proposalId, int limit)
-            throws SQLException {
-        try (PreparedStatement clear = connection.prepareStatement(sql)) {
-            Columns.set(clear, 1, proposalId);
-            clear.setInt(2, limit);
-            return clear.executeUpdate();
-        }
+                Sql.of(CLEAR).with(proposalId, limit).update(connection),
+                Sql.of(CLEAR_VIA).with(proposalId, limit).update(connection));
     }
 
     /** Marks the box as one with delegated weight. */
     static void markDelegated(Connection connection, UUID proposalId) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(DELEGATED)) {
-            Columns.set(update, 1, proposalId);
-            update.executeUpdate();
-        }
+        Sql.of(DELEGATED).with(proposalId).update(connection);
     }
 }

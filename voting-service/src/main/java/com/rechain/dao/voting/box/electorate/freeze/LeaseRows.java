@@ -4,17 +4,15 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 
 /** The SQL that takes, renews and gives back the lease of an electorate. */
 final class LeaseRows {
     private static final String FREE =
             "state = 'WAITING' AND next_attempt_at < ? AND (lease_until IS NULL OR lease_until < ?)";
-    // Several, because other instances may take the first ones.
+    // Several leases are read at once, because other instances may take the first ones.
     static final int AT_ONCE = 8;
 
     private static final String DUE =
@@ -82,27 +80,13 @@ final class LeaseRows {
      * @throws LeaseLostException if the lease is lost
      */
     static void keep(Connection connection, Lease lease, Instant until) throws SQLException {
-        try (PreparedStatement keep = connection.prepareStatement(KEEP)) {
-            Columns.set(keep, 1, until);
-            Columns.set(keep, 2, lease.proposalId());
-            Columns.set(keep, 3, lease.owner());
-            requireOne(keep.executeUpdate(), lease.proposalId());
+        if (Sql.of(KEEP).with(until, lease.proposalId(), lease.owner()).update(connection) != 1) {
+            throw new LeaseLostException(lease.proposalId());
         }
     }
 
     static void giveBack(Connection connection, Lease lease, Instant nextAttempt)
             throws SQLException {
-        try (PreparedStatement back = connection.prepareStatement(GIVE_BACK)) {
-            Columns.set(back, 1, nextAttempt);
-            Columns.set(back, 2, lease.proposalId());
-            Columns.set(back, 3, lease.owner());
-            back.executeUpdate();
-        }
-    }
-
-    private static void requireOne(int matched, UUID proposalId) {
-        if (matched != 1) {
-            throw new LeaseLostException(proposalId);
-        }
+        Sql.of(GIVE_BACK).with(nextAttempt, lease.proposalId(), lease.owner()).update(connection);
     }
 }

@@ -4,7 +4,6 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HexFormat;
@@ -56,12 +55,7 @@ public final class ElectorateRows {
 
     public static Optional<Electorate> find(Connection connection, UUID proposalId)
             throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(FIND)) {
-            Columns.set(select, 1, proposalId);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() ? Optional.of(electorate(row)) : Optional.empty();
-            }
-        }
+        return Sql.of(FIND).with(proposalId).first(connection, ElectorateRows::electorate);
     }
 
     /**
@@ -77,8 +71,8 @@ public final class ElectorateRows {
                         row -> new Entry(voter(row), row.getBoolean(6), row.getInt(7) > 0));
     }
 
-    public static List<ListedVoter> voters(Connection connection, UUID proposalId, UUID after, int limit)
-            throws SQLException {
+    public static List<ListedVoter> voters(
+            Connection connection, UUID proposalId, UUID after, int limit) throws SQLException {
         return Sql.of(VOTERS)
                 .with(proposalId, after, limit)
                 .list(

@@ -21,7 +21,7 @@ public final class EligibleRows {
                 : find(connection, box, frozen.get());
     }
 
-    /** The same for an electorate that the caller has read already. */
+    /** The eligibility for an electorate that the caller has read already. */
     public static Eligibility find(Connection connection, Box box, Electorate frozen)
             throws SQLException {
         return RepresentedRows.added(connection, box, frozen)

@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.box.electorate.store;
 
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.voting.box.Box;
@@ -50,7 +49,7 @@ public final class RepresentedRows {
         return addedAfter(connection, box, frozen, List.of());
     }
 
-    /** The same as it will be once the ballots of {@code voters} are written. */
+    /** The eligibility as it will be once the ballots of {@code voters} are written. */
     public static Eligibility addedAfter(
             Connection connection, Box box, Electorate frozen, List<UUID> voters)
             throws SQLException {
@@ -81,10 +80,7 @@ public final class RepresentedRows {
     /** How many voters each delegate represents. A voter with several counts for the lowest id. */
     public static Map<UUID, Long> byDelegate(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(DELEGATES)
-                .with(proposalId)
-                .list(connection, row -> Columns.id(row, 1))
-                .stream()
+        return Sql.of(DELEGATES).with(proposalId).ids(connection).stream()
                 .collect(Collectors.groupingBy(delegate -> delegate, Collectors.counting()));
     }
 

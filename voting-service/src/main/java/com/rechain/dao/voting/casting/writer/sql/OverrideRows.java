@@ -89,7 +89,9 @@ final class OverrideRows {
         }
     }
 
-    /** In their order: if a ballot changes several times, the last change stays. */
+    /**
+     * Writes the changes in their order: if a ballot changes several times, the last change stays.
+     */
     private static void ballots(Connection connection, Iterable<BallotReweighted> ballots)
             throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(BALLOT)) {
