@@ -18,6 +18,7 @@ import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.counting.result.ResultService;
 import com.rechain.dao.voting.counting.result.StoredResult;
 import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.secret.decryption.ResultCertifier;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -29,7 +30,7 @@ import java.util.function.Function;
 
 /** Certifies a result: stores it, logs it and announces it. */
 @ApplicationScoped
-public class ResultPublisher {
+public class ResultPublisher implements ResultCertifier {
     private final Outbox outbox;
     private final Invalidations invalidations;
     private final Clock clock;
@@ -43,10 +44,7 @@ public class ResultPublisher {
         this.metrics = metrics;
     }
 
-    /**
-     * Needs a transaction. Returns false if the vote was canceled or closed since {@code row} was
-     * read.
-     */
+    @Override
     public boolean publish(
             Connection connection, Box box, BoxStatus row, Function<Eligibility, Ruling> decide)
             throws SQLException {

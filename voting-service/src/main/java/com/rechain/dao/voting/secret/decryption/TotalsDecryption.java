@@ -14,7 +14,6 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.TallyRows;
 import com.rechain.dao.voting.box.electorate.store.EligibleRows;
-import com.rechain.dao.voting.counting.closing.ResultPublisher;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.secret.election.KeySeal;
 import com.rechain.dao.voting.secret.election.PublicDataFile;
@@ -43,10 +42,10 @@ import java.util.UUID;
 class TotalsDecryption {
     private final Primary primary;
     private final KeySeal seal;
-    private final ResultPublisher results;
+    private final ResultCertifier results;
     private final Outbox outbox;
 
-    TotalsDecryption(Primary primary, KeySeal seal, ResultPublisher results, Outbox outbox) {
+    TotalsDecryption(Primary primary, KeySeal seal, ResultCertifier results, Outbox outbox) {
         this.primary = primary;
         this.seal = seal;
         this.results = results;

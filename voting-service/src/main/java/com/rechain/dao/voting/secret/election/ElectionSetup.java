@@ -11,6 +11,7 @@ import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.trustee.Trustees;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.electorate.freeze.SecretVoteSetup;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.secret.trustee.TrusteeGroup;
 import com.rechain.dao.voting.secret.trustee.TrusteeRows;
@@ -18,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ import java.util.UUID;
 
 /** Makes the election of a secret vote: fresh keys, and a credential for each voter. */
 @ApplicationScoped
-public class ElectionSetup {
+public class ElectionSetup implements SecretVoteSetup {
     private static final int OPEN_WITHIN_DAYS = 14;
 
     private final Primary primary;
@@ -39,8 +41,7 @@ public class ElectionSetup {
         this.seal = seal;
     }
 
-    /** An election that is not stored yet. */
-    public final class Prepared {
+    private final class Prepared implements PendingElection {
         private final Box box;
         private final ElectionKeys keys = ElectionKeys.random();
         private final MessageDigest credentials = sha256();
@@ -49,8 +50,8 @@ public class ElectionSetup {
             this.box = box;
         }
 
-        /** The credentials of the next voters. All must be asked for once, sorted by id. */
-        public List<CredentialRows.Listed> credentials(List<UUID> voterIds) {
+        @Override
+        public void addCredentials(Connection connection, List<UUID> voterIds) throws SQLException {
             String uuid = box.secretVote().uuid();
             List<CredentialRows.Listed> listed =
                     voterIds.stream()
@@ -59,13 +60,10 @@ public class ElectionSetup {
                                             id, keys.credential(id).publicIn(uuid).toString()))
                             .toList();
             listed.forEach(one -> credentials.update((one.line() + "\n").getBytes(US_ASCII)));
-            return listed;
+            CredentialRows.add(connection, box.proposalId(), listed);
         }
 
-        /**
-         * Takes the trustees that the space has now. The result belongs in the transaction that
-         * opens the box.
-         */
+        @Override
         public SqlFunction<Connection, SecretElection> complete(String electorateRoot) {
             Optional<TrusteeGroup> group = trustees(box);
             String trustees =
@@ -103,7 +101,7 @@ public class ElectionSetup {
         }
     }
 
-    /** Whether enough of the space's trustees are still members, if it has any. */
+    @Override
     public boolean canBeOpened(Box box) {
         return trustees(box)
                 .map(group ->
@@ -121,7 +119,14 @@ public class ElectionSetup {
                 TrusteeRows.newest(connection, box.spaceId(), TrusteeGroup.State.READY));
     }
 
-    public Prepared prepare(Box box) {
+    @Override
+    public int clearCredentials(Connection connection, UUID proposalId, int limit)
+            throws SQLException {
+        return CredentialRows.clear(connection, proposalId, limit);
+    }
+
+    @Override
+    public PendingElection prepare(Box box) {
         return new Prepared(box);
     }
 

@@ -19,8 +19,6 @@ import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.electorate.store.Voter;
 import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
 import com.rechain.dao.voting.log.store.LogRecordRows;
-import com.rechain.dao.voting.secret.election.CredentialRows;
-import com.rechain.dao.voting.secret.election.ElectionSetup;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
@@ -50,7 +48,7 @@ public class ElectorateFreezer {
     private final ElectorateApi users;
     private final Boxes boxes;
     private final Outbox outbox;
-    private final ElectionSetup elections;
+    private final SecretVoteSetup elections;
     private final ElectorateConfig config;
     private final ExponentialBackoff pause;
     private final MeterRegistry metrics;
@@ -62,7 +60,7 @@ public class ElectorateFreezer {
             @RestClient ElectorateApi users,
             Boxes boxes,
             Outbox outbox,
-            ElectionSetup elections,
+            SecretVoteSetup elections,
             ElectorateConfig config,
             MeterRegistry metrics,
             Clock clock,
@@ -188,15 +186,13 @@ public class ElectorateFreezer {
                 : Optional.of(BoxCancellation.Failure.TRUSTEES_LEFT);
     }
 
-    /** Stores the credentials, and returns what stores the election. */
+    /** Stores the credentials, and returns the write that stores the election. */
     private SqlFunction<Connection, ?> election(
             LeasedWrites writes, Box box, ElectorateTotals totals) {
-        ElectionSetup.Prepared election = elections.prepare(box);
+        SecretVoteSetup.PendingElection election = elections.prepare(box);
         writes.inChunks(
                 totals.sortedIds(),
-                (connection, _, chunk) ->
-                        CredentialRows.add(
-                                connection, box.proposalId(), election.credentials(chunk)));
+                (connection, _, chunk) -> election.addCredentials(connection, chunk));
         // The election has the hash of the credentials, so all of them must be made first.
         writes.transact(_ -> 0);
         return election.complete(HexFormat.of().formatHex(totals.merkleRoot()));
@@ -217,12 +213,11 @@ public class ElectorateFreezer {
     }
 
     /** Deletes up to {@code limit} rows of each table; returns the largest number. */
-    private static int clear(Connection connection, UUID proposalId, int limit)
-            throws SQLException {
+    private int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
         int entries = FrozenEntryRows.clear(connection, proposalId, limit);
         int flows = FrozenFlowRows.clear(connection, proposalId, limit);
         int invitees = FrozenInviteeRows.clear(connection, proposalId, limit);
-        int credentials = CredentialRows.clear(connection, proposalId, limit);
+        int credentials = elections.clearCredentials(connection, proposalId, limit);
         return Math.max(Math.max(entries, credentials), Math.max(flows, invitees));
     }
 
@@ -234,8 +229,8 @@ public class ElectorateFreezer {
     }
 
     /**
-     * Those of a larger electorate are listed after it has opened. A row does no harm without an
-     * entry.
+     * The voters of a larger electorate are listed after it has opened. A row does no harm without
+     * an entry.
      */
     private boolean listVotersIfFew(Lease lease, ElectorateTotals totals) {
         boolean few =
