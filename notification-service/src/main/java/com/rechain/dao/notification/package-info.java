@@ -1,19 +1,21 @@
 /**
- * notification-service: tells people what concerns them, in the app and by mail, and sends the
- * webhooks of spaces.
+ * Tells people their news, in the app and by mail, and sends the webhooks of spaces. Each subject
+ * uses only those listed before it:
  *
- * <p>The events of the other services arrive in {@link com.rechain.dao.notification.routing.intake}. They
- * keep {@link com.rechain.dao.notification.facts.copy} up to date, and decide who is told. News for
- * one person is stored at once as a notification ({@link
- * com.rechain.dao.notification.news.feed.Notifications}). News for many people, such as the start of a
- * vote, becomes an announcement that is worked through page by page ({@link
- * com.rechain.dao.notification.routing.announcement.Announcer}). A unique key of person and subject makes
- * sure that repeated events and restarts tell each person once.
+ * <ol>
+ *   <li>{@code facts}: spaces, members and votes, copied or fetched from the other services.
+ *   <li>{@code news}: each person's notifications, preferences and daily summary.
+ *   <li>{@code mail}: queues, writes and sends mails. Start there for a new mail.
+ *   <li>{@code webhook}: sends events to the addresses that admins choose.
+ *   <li>{@code routing}: takes in events, and decides who is told.
+ *   <li>{@code upkeep}: personal data, and the age of the last backup.
+ * </ol>
  *
- * <p>The {@link com.rechain.dao.notification.news.preference preferences} of a person decide when a
- * notification is shown and mailed. {@link com.rechain.dao.notification.mail.sending.MailScheduler}
- * collects what is due into mails and sends them. Admins see who has not voted, and remind them, in
- * {@link com.rechain.dao.notification.routing.reminder}.
+ * <p>An event arrives at {@link com.rechain.dao.notification.routing.intake.EventConsumer}. Its
+ * handler updates the facts, and passes the news to {@link
+ * com.rechain.dao.notification.news.feed.Notifications}. A unique key of person and subject makes
+ * sure that repeated events and restarts tell each person once. {@link
+ * com.rechain.dao.notification.mail.sending.MailScheduler} collects due notifications into mails.
  */
 @NullMarked
 package com.rechain.dao.notification;

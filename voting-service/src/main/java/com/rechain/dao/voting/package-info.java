@@ -1,24 +1,25 @@
 /**
- * Counts votes. The main flow:
+ * Takes ballots, counts them and proves the count. Each subject uses only those listed before it:
  *
  * <ol>
- *   <li>{@link com.rechain.dao.voting.box.intake.ProposalEventHandler} creates a ballot box for a
- *       published proposal. If a request comes before the event, {@link
- *       com.rechain.dao.voting.box.Boxes} creates it.
- *   <li>{@link com.rechain.dao.voting.box.electorate.freeze.ElectorateFreezer} freezes who may vote
- *       with what weight, and opens the box.
- *   <li>{@link com.rechain.dao.voting.casting.BallotResource} checks a ballot by the frozen rules
- *       and passes it to {@link com.rechain.dao.voting.casting.writer.queue.BallotWriter}, which writes
- *       many ballots in one transaction and responds after the commit. The package {@link
- *       com.rechain.dao.voting.casting.writer} has the details.
- *   <li>{@link com.rechain.dao.voting.counting.tally.TallyService} shows the running tally from the
- *       counters, and {@link com.rechain.dao.voting.overview.stream.LiveVotes} sends it to those who watch.
- *   <li>{@link com.rechain.dao.voting.counting.closing.VoteCloser} counts all ballots again after the end,
- *       compares with the counters and certifies the result.
- *   <li>Each of these steps goes into the public log: see {@link com.rechain.dao.voting.log}.
+ *   <li>{@code log}: the public log, with a record of each step of a vote. Start there for a new
+ *       kind of record.
+ *   <li>{@code box}: a vote's frozen rules, its state, its electorate, and who may see it.
+ *   <li>{@code secret}: trustees, keys, encrypted ballots and decryption.
+ *   <li>{@code counting}: the running tally, closing, the certified result and its archive.
+ *   <li>{@code casting}: the way of a ballot from the request to the receipt.
+ *   <li>{@code overview}: lists of votes and voters, and live streams.
  * </ol>
  *
- * <p>The reasons for this design are in docs/adr/0012-vote-path.md.
+ * <p>A published proposal gets a box from {@link
+ * com.rechain.dao.voting.box.intake.ProposalEventHandler}. At the start, {@link
+ * com.rechain.dao.voting.box.electorate.freeze.ElectorateFreezer} freezes the weights and opens the
+ * box. {@link com.rechain.dao.voting.casting.BallotService} checks ballots and has them written in
+ * batches. After the end, {@link com.rechain.dao.voting.counting.closing.VoteCloser} recounts them
+ * and certifies the result.
+ *
+ * <p>Rules and voting systems are in the module {@code tally}. The reasons for this design are in
+ * docs/adr/0012-vote-path.md.
  */
 @NullMarked
 package com.rechain.dao.voting;

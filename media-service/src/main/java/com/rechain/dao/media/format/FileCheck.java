@@ -26,7 +26,7 @@ public final class FileCheck {
     /** The largest pictures that are decoded, such as 7,300 x 5,475. */
     public static final long MAX_PIXELS = 40_000_000;
 
-    /** What a JPEG can have. Keys of pictures have no space for more. */
+    /** The longest side that a JPEG can have. Keys of pictures have no space for more. */
     private static final long LONGEST_SIDE = 65_535;
 
     private FileCheck() {}

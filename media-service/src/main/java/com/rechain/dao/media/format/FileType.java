@@ -34,7 +34,7 @@ public enum FileType {
     TSV("text/tab-separated-values", "tsv"),
     MD("text/markdown", "md");
 
-    /** How many of the first bytes {@link #of} needs. */
+    /** The number of leading bytes that {@link #of} needs. */
     public static final int FIRST_BYTES = 16;
 
     private static final byte[] PNG_SIGNATURE = {
@@ -93,12 +93,12 @@ public enum FileType {
         return contentType;
     }
 
-    /** What names of this type end with, after the dot. */
+    /** The usual extension of this type, without the dot. */
     public String extension() {
         return extensions.getFirst();
     }
 
-    /** All that names of this type may end with, in small letters. */
+    /** All extensions of this type, in lower case. */
     List<String> extensions() {
         return extensions;
     }

@@ -1,6 +1,6 @@
 package com.rechain.dao.media.format;
 
-/** What {@link FileCheck} says about a received file. */
+/** The outcome of {@link FileCheck} for a received file. */
 public sealed interface FileVerdict {
     /**
      * The file may be encoded (a picture) or stored as it is (a document).
@@ -11,21 +11,21 @@ public sealed interface FileVerdict {
 
     /** The file is refused. */
     enum Refused implements FileVerdict {
-        /** It is no picture or document that we accept. */
+        /** The file is no picture or document that we accept. */
         NOT_SUPPORTED,
-        /** It is two types at once, or its name says that it is another type. */
+        /** The file is two types at once, or its name says that it is another type. */
         DISGUISED,
-        /** It is incomplete. */
+        /** The file is incomplete. */
         DAMAGED,
-        /** It has more pixels than {@link FileCheck#MAX_PIXELS}. */
+        /** The picture has more pixels than {@link FileCheck#MAX_PIXELS}. */
         TOO_MANY_PIXELS,
-        /** It is a PDF with scripts or programs. */
+        /** The file is a PDF with scripts or programs. */
         ACTIVE_CONTENT,
-        /** It is an office document with macros or programs, or of a format for macros. */
+        /** The file is an office document with macros or programs, or of a format for macros. */
         MACROS,
-        /** It is an office document whose password hides whether it has macros. */
+        /** The file is an office document whose password hides whether it has macros. */
         ENCRYPTED,
-        /** It is an office document that unpacks to too many bytes or parts. */
+        /** The file is an office document that unpacks to too many bytes or parts. */
         UNPACKS_TOO_LARGE
     }
 }

@@ -1,3 +1,8 @@
+/**
+ * Recognizes the type of a received file, and refuses unsafe ones. {@link
+ * com.rechain.dao.media.format.FileCheck} decides, with {@code structure} for pictures and {@code
+ * document} for all other types.
+ */
 @NullMarked
 package com.rechain.dao.media.format;
 

@@ -1,4 +1,7 @@
-/** Pictures and documents that people send: what they are, and how they are encoded anew. */
+/**
+ * Encodes pictures anew, in several widths. {@code pool} runs the processes of {@code worker},
+ * which decode them.
+ */
 @NullMarked
 package com.rechain.dao.media.picture;
 

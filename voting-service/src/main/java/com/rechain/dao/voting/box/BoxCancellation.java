@@ -17,13 +17,13 @@ public final class BoxCancellation {
 
     /** Why a secret vote cannot have a result. */
     public enum Failure {
-        /** It has too many voters, or too much weight. */
+        /** The vote has too many voters, or too much weight. */
         TOO_LARGE,
-        /** Its totals were not decrypted in time. */
+        /** The vote's totals were not decrypted in time. */
         NOT_OPENED,
         /** Too few of its trustees are still members when it is to open. */
         TRUSTEES_LEFT,
-        /** It had ended when a backup without its result was restored. */
+        /** The vote had ended when a backup without its result was restored. */
         RESTORED
     }
 

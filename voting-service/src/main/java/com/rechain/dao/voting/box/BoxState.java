@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.box;
 
 /**
- * The state of a box in its row. What voters see also depends on the time: {@link
+ * The state of a box in its row. The phase that voters see also depends on the time: {@link
  * BoxStatus#phaseAt}.
  */
 public enum BoxState {

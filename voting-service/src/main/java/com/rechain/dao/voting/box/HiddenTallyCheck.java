@@ -45,7 +45,7 @@ public class HiddenTallyCheck {
     }
 
     /**
-     * The same for the list of ballots. That of a secret vote shows no choice, so it is never
+     * Why the list of ballots is hidden. A secret vote's list shows no choice, so it is never
      * hidden.
      */
     public Optional<Problem> refusalOfBallots(Box box) {

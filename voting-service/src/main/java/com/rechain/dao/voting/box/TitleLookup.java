@@ -14,8 +14,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the titles of votes whose box was created by a release that did not store them, and stores
- * them for the next time.
+ * Looks up the titles of votes. If an older release created the box without one, the title is
+ * fetched from proposal-service and stored.
  */
 @ApplicationScoped
 public class TitleLookup {

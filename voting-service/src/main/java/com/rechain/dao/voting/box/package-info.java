@@ -1,8 +1,12 @@
 /**
- * Ballot boxes. A box is what this service knows of a proposal: its choices and rules, which are
- * frozen, and its status. This package creates, finds and cancels boxes, and checks whether a box
- * hides its tally at the moment. {@link com.rechain.dao.voting.box.intake} tells it what has
- * happened to proposals.
+ * Ballot boxes. A box holds a proposal's frozen choices and rules, and the changing status of its
+ * vote. {@link com.rechain.dao.voting.box.Boxes} finds a box, and creates it if a request comes
+ * before the event. {@link com.rechain.dao.voting.box.BoxRows} has every change of its state and
+ * its end.
+ *
+ * <p>{@code intake} applies the events of other services; {@code proposal} and {@code space} hold
+ * their data. {@code electorate} knows who may vote, {@code access} who may look, and {@code
+ * candidate} who has withdrawn. {@code ballot} has the contents of a box.
  */
 @NullMarked
 package com.rechain.dao.voting.box;

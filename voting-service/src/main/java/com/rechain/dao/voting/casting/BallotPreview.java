@@ -9,7 +9,7 @@ import java.math.BigInteger;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What would happen if this ballot were cast now. */
+/** The outcome that a ballot would have if it were cast now. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BallotPreview(
         @JsonRawValue @Schema(ref = "Choice") String choice,

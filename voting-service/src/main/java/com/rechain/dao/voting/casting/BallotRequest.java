@@ -94,7 +94,7 @@ public record BallotRequest(
         return new BallotRequest(json.path("choice"), reason, json.path("encrypted").textValue());
     }
 
-    /** What is wrong if this is not the kind of ballot that a vote takes. */
+    /** The fault if this is not the kind of ballot that a vote takes. */
     Optional<Fault> unfitFor(Rules rules) {
         if (!rules.isSecret()) {
             return encrypted == null

@@ -155,7 +155,10 @@ public class BallotService {
         return new Decided(response);
     }
 
-    /** What would happen if this ballot were cast now. Writes nothing; the result may change. */
+    /**
+     * The outcome that a ballot would have if it were cast now. Writes nothing; the result may
+     * change.
+     */
     public PreviewOutcome preview(Box box, UUID voterId, BallotRequest request) {
         if (box.rules().isSecret()) {
             return new PreviewOutcome.Invalid(

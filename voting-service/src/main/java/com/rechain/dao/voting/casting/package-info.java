@@ -1,4 +1,10 @@
-/** Casts, previews and lists ballots over HTTP. */
+/**
+ * Casts and previews ballots. {@link com.rechain.dao.voting.casting.BallotService} checks a ballot
+ * by the frozen rules and passes it to {@code writer}, which stores many in one transaction. A new
+ * rule on accepting ballots goes into {@link
+ * com.rechain.dao.voting.casting.writer.decision.BallotRules}. {@code stored} and {@code export}
+ * read ballots back.
+ */
 @NullMarked
 package com.rechain.dao.voting.casting;
 

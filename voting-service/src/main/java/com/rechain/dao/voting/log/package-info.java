@@ -10,6 +10,17 @@
  *   <li>{@link com.rechain.dao.voting.log.LogResource} publishes checkpoints, tiles and proofs.
  * </ol>
  *
+ * <p>To add a kind of record:
+ *
+ * <ol>
+ *   <li>Name it in {@link com.rechain.dao.tally.record.VoteRecord.Kind}.
+ *   <li>Call {@link com.rechain.dao.voting.log.store.LogRecordRows#append} in the transaction of
+ *       its step, as {@code box.WithdrawalRows} does. Archives then include it.
+ *   <li>Teach it to both verifiers: {@code RecordCheck} in {@code tally}, and {@code
+ *       web/src/audit}. If it can change a result, raise the format in {@code
+ *       counting.archive.VoteArchives}.
+ * </ol>
+ *
  * <p>docs/formats/log.md has the formats, and docs/adr/0078-commit-votes-to-a-public-log.md the
  * reasons.
  */

@@ -1,7 +1,17 @@
 /**
- * What a secret vote stores, and the server's keys. {@link
- * com.rechain.dao.voting.secret.election.ElectionSetup} makes the election while the electorate is frozen,
- * {@code ballot.secret} checks ballots, and {@code result.secret} decrypts the totals. The reasons
+ * Secret votes, in the order of their steps:
+ *
+ * <ol>
+ *   <li>{@code trustee}: the trustees of a space make their key.
+ *   <li>{@code election}: a vote gets its keys and credentials while its electorate is frozen.
+ *   <li>{@code ballot}: voters fetch their credentials, and their ballots' proofs are checked.
+ *       {@code casting} then stores the ballots like all others.
+ *   <li>{@code decryption}: after the close, trustees and server decrypt the totals.
+ * </ol>
+ *
+ * <p>Two interfaces keep the dependencies one-way: {@code box} calls {@link
+ * com.rechain.dao.voting.box.electorate.freeze.SecretVoteSetup}, and {@code counting} implements
+ * {@link com.rechain.dao.voting.secret.decryption.ResultCertifier}. The reasons for the protocol
  * are in docs/adr/0080-hold-secret-votes-as-belenios-elections.md.
  */
 @NullMarked

@@ -15,7 +15,7 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * Reads a compound file ([MS-CFB]), the container of Office 97 to 2003: named streams in chains of
- * sectors. Places outside the file throw {@link IndexOutOfBoundsException}.
+ * sectors. Offsets outside the file throw {@link IndexOutOfBoundsException}.
  */
 final class CompoundFile {
     static final long SIGNATURE = 0xd0cf11e0a1b11ae1L;

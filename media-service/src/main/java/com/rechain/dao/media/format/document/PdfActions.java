@@ -17,7 +17,7 @@ final class PdfActions {
     private boolean isInText;
     private int lastBytes;
 
-    /** The name before the current place; empty while an object may be a single name. */
+    /** The name before the current position; empty while an object may be a single name. */
     private String key = "";
 
     private boolean hasAttachment;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class PdfFile {
     private static final String PACKED_OBJECTS = "ObjStm";
 
-    /** How filters other than plain deflate are told in the dictionary of a stream. */
+    /** The names that indicate filters other than plain deflate in the dictionary of a stream. */
     private static final Set<String> OTHER_FILTERS =
             Set.of(
                     "DecodeParms",
@@ -29,7 +29,10 @@ public final class PdfFile {
                     "Crypt",
                     "F");
 
-    /** Far more than the structure of any document has. Pages and pictures are not unpacked. */
+    /**
+     * This limit is far above the size of any document's structure. Pages and pictures are not
+     * unpacked.
+     */
     private static final int MAX_UNPACKED = 64 << 20;
 
     private static final int DICTIONARY_LENGTH = 2048;
@@ -51,7 +54,7 @@ public final class PdfFile {
     /** The begin of the last stream whose dictionary was checked. */
     private int lastStream;
 
-    /** No other stream begins before this place. */
+    /** No other stream begins before this position. */
     private int searchedTo;
 
     private PdfFile(ByteBuffer file) {
@@ -97,7 +100,7 @@ public final class PdfFile {
     }
 
     /**
-     * Checks the objects in the stream whose dictionary is around a place. Reads no part of the
+     * Checks the objects in the stream whose dictionary is around a position. Reads no part of the
      * file again and again, however often it names such objects.
      */
     private void checkPacked(int inDictionary) {

@@ -15,19 +15,19 @@ public final class BadFileException extends RuntimeException {
         return flaw;
     }
 
-    /** What is wrong with a file. */
+    /** The reason why a file is refused. */
     public enum Flaw {
-        /** It is incomplete, or contradicts itself. */
+        /** The file is incomplete, or contradicts itself. */
         DAMAGED,
-        /** It is a rare kind of its type. */
+        /** The file is a rare kind of its type. */
         NOT_SUPPORTED,
-        /** It is a PDF with scripts or programs, or one that can't be checked for them. */
+        /** The file is a PDF with scripts or programs, or one that can't be checked for them. */
         ACTIVE_CONTENT,
-        /** It is an office document with macros or programs, or of a format for macros. */
+        /** The file is an office document with macros or programs, or of a format for macros. */
         MACROS,
-        /** It is an office document that only opens with a password. */
+        /** The file is an office document that only opens with a password. */
         ENCRYPTED,
-        /** It is an office document that unpacks to too many bytes or parts. */
+        /** The file is an office document that unpacks to too many bytes or parts. */
         UNPACKS_TOO_LARGE
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * sense is not checked here.
  */
 public final class ColourProfile {
-    /** Those of cameras and screens have a few kilobytes, those of printers up to 3 MB. */
+    /** Profiles of cameras and screens have a few kilobytes, those of printers up to 3 MB. */
     private static final int MAX_BYTES = 4 << 20;
 
     private static final int PNG_PROFILE = 0x69434350; // iCCP
@@ -63,7 +63,7 @@ public final class ColourProfile {
 
     private static Optional<byte[]> measured(int inverseExponent, @Nullable ByteBuffer points) {
         double exponent = 100_000.0 / inverseExponent;
-        // Nothing else is a picture to look at.
+        // No real picture has an exponent outside this range.
         if (exponent < 0.2 || exponent > 5) {
             return Optional.empty();
         }

@@ -81,7 +81,7 @@ final class JpegFile {
         if (isFrame(marker)) {
             frame(marker, content);
         } else if (marker == METADATA && !hasExif && begins(content, EXIF)) {
-            // Some programs add their own behind it. Browsers take the first.
+            // Some programs add a second EXIF segment. Browsers take the first.
             hasExif = true;
             orientation = Exif.orientation(content.position(EXIF.length));
         } else if (marker == PROFILE && begins(content, ICC)) {

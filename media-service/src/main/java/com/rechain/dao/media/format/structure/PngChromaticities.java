@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The gamma and the chromaticities with which a PNG describes its colours instead of a profile.
  *
- * @param exponent what a value from 0 to 1 is raised to, to get its light
+ * @param exponent the power to which a value from 0 to 1 is raised to get its light
  * @param points x and y of white, red, green and blue in the diagram of CIE 1931
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.

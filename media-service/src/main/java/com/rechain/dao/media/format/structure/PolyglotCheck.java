@@ -9,7 +9,7 @@ import java.util.List;
  * as such. Other data may follow a picture, because cameras append short films and second pictures.
  */
 public final class PolyglotCheck {
-    /** Where programs still accept the beginning of a PDF. */
+    /** The range in which programs still accept the beginning of a PDF. */
     private static final int FIRST_KILOBYTE = 1024;
 
     private static final int ZIP_END = 0x504b0506;

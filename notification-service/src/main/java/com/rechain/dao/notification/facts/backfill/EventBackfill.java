@@ -64,7 +64,7 @@ public class EventBackfill {
             event = Event.from(record);
             subject = payloads.read(event, Subject.class);
         } catch (PoisonEventException _) {
-            // It is reported when it is applied.
+            // An unreadable event is reported when it is applied.
             return true;
         }
         long pause = FIRST_PAUSE_MILLIS;

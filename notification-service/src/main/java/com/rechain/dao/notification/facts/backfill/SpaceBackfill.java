@@ -103,7 +103,7 @@ public class SpaceBackfill {
         return all;
     }
 
-    /** As they were at the installation: events tell every change since then. */
+    /** The delegations as they were at the installation: events tell every change since then. */
     private List<Delegation> delegations(UUID spaceId) {
         String at = installation.instant().toString();
         List<Delegation> all = new ArrayList<>();

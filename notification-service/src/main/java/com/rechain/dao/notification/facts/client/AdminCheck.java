@@ -21,8 +21,8 @@ public class AdminCheck {
     /**
      * Why {@code userId} may not act as an admin of the space; empty if they may.
      *
-     * @param forbidden the answer to those who see the space
-     * @param notFound the answer to those who must not learn that it exists
+     * @param forbidden the answer to callers who see the space
+     * @param notFound the answer to callers who must not learn that it exists
      */
     public Optional<Problem> refusal(
             UUID spaceId, UUID userId, Problem forbidden, Problem notFound) {

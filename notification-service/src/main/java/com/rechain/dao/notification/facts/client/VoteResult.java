@@ -26,7 +26,7 @@ public record VoteResult(
         @Nullable Election election) {
 
     /**
-     * All who could have voted.
+     * The eligible voters and their weight.
      *
      * @param represented how many had a delegate vote for them; null unless the quorum counts them
      * @param proxyBallots the ballots of proxies who are not among the voters
@@ -55,11 +55,11 @@ public record VoteResult(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record EmptySeats(String reason, int seats) {}
 
-    /** All who have voted. */
+    /** The number and weight of the cast ballots. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Cast(String ballots, String weight) {}
 
-    /** What an option came to. */
+    /** The score of an option. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Score(int choice, String label, String score) {}
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @RegisterClientHeaders(InternalSecretHeaders.class)
 public interface VotingServiceApi {
     /**
-     * Those who may vote and have not, sorted by id. {@code next} is null on the last page, and
+     * Eligible voters without a ballot, sorted by id. {@code next} is null on the last page, and
      * otherwise the value of {@code after} for the next one.
      */
     @GET
@@ -37,7 +37,7 @@ public interface VotingServiceApi {
             @QueryParam("after") @Nullable UUID after,
             @QueryParam("limit") int limit);
 
-    /** Those of some people who may vote and have not. */
+    /** Filters the ids to eligible voters without a ballot. */
     @POST
     @Path("/missing-voters")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -46,7 +46,9 @@ public interface VotingServiceApi {
             @QueryParam("withRepresented") boolean withRepresented,
             IdsRequest request);
 
-    /** All who can vote, paged like {@link #missingVoters}; 404 until the electorate is frozen. */
+    /**
+     * All eligible voters, paged like {@link #missingVoters}; 404 until the electorate is frozen.
+     */
     @GET
     @Path("/voters")
     VoterPage voters(
@@ -54,7 +56,7 @@ public interface VotingServiceApi {
             @QueryParam("after") @Nullable UUID after,
             @QueryParam("limit") int limit);
 
-    /** How many can vote, and how many have. 404 or 409 until voting begins. */
+    /** The turnout of a vote. 404 or 409 until voting begins. */
     @GET
     @Path("/turnout")
     TurnoutResponse turnout(@PathParam("proposalId") UUID proposalId);

@@ -1,4 +1,4 @@
-/** Calls to the internal routes of proposal-service and voting-service. */
+/** Asks the other services for voters, results and the rights of admins. */
 @NullMarked
 package com.rechain.dao.notification.facts.client;
 

@@ -40,7 +40,7 @@ public class Delegations {
         this.primary = primary;
     }
 
-    /** Who has become a delegate, and who is one no longer. */
+    /** The delegates that a member has added and removed. */
     public record Change(Set<UUID> given, Set<UUID> takenBack) {}
 
     /** A member who delegates weight to another one. */
@@ -49,7 +49,7 @@ public class Delegations {
     /** A delegation in a space, for any scope. */
     public record Edge(UUID spaceId, UUID delegatorId, UUID delegateId) {}
 
-    /** Those of one or more delegations that exist, and maybe others of the same people. */
+    /** Filters one or more delegations to the existing ones. May add others of the same people. */
     public List<Edge> among(List<Edge> edges) {
         Object[] spaces = edges.stream().map(Edge::spaceId).distinct().toArray();
         Object[] delegators = edges.stream().map(Edge::delegatorId).distinct().toArray();
@@ -98,7 +98,7 @@ public class Delegations {
     /**
      * Removes the delegations from and to a member who has left.
      *
-     * @return those who had weight of this member
+     * @return the delegates who had weight of this member
      */
     public Set<UUID> end(UUID spaceId, UUID memberId) {
         return primary.call(connection -> {
@@ -111,8 +111,7 @@ public class Delegations {
 
     private static Set<UUID> find(Connection connection, String sql, Object... parameters)
             throws SQLException {
-        return new HashSet<>(
-                Sql.of(sql).with(parameters).list(connection, row -> Columns.id(row, 1)));
+        return new HashSet<>(Sql.of(sql).with(parameters).ids(connection));
     }
 
     private static Set<UUID> without(Set<UUID> all, Set<UUID> some) {

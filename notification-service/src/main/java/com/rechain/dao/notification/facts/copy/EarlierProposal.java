@@ -7,6 +7,6 @@ import org.jspecify.annotations.Nullable;
  * A proposal that was published before this service was installed. It is read once from
  * proposal-service, so that its vote still gets reminders.
  *
- * @param remindAt when those who have not voted are to be reminded; null if they are not
+ * @param remindAt when voters without a ballot are to be reminded; null if they are not
  */
 public record EarlierProposal(KnownProposal proposal, @Nullable Instant remindAt) {}

@@ -1,6 +1,5 @@
 package com.rechain.dao.notification.facts.copy;
 
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,11 +23,11 @@ public class EndedActions {
         primary.call(connection -> Sql.of(END).with(proposalId).update(connection));
     }
 
-    /** Those of one or more proposals whose actions have ended. */
+    /** Filters one or more ids to the proposals whose actions have ended. */
     public List<UUID> among(List<UUID> proposalIds) {
         return primary.call(connection ->
                 Sql.of(ENDED)
                         .add(Sql.marks(proposalIds.size()), proposalIds.toArray())
-                        .list(connection, row -> Columns.id(row, 1)));
+                        .ids(connection));
     }
 }

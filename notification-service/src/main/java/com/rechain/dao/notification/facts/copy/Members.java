@@ -1,7 +1,6 @@
 package com.rechain.dao.notification.facts.copy;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -46,7 +45,7 @@ public class Members {
         });
     }
 
-    /** Adds members of a space. Those that are known here stay as they are. */
+    /** Adds members of a space. Members who are known here stay as they are. */
     public void add(UUID spaceId, List<Member> members) {
         for (int from = 0; from < members.size(); from += CHUNK) {
             Sql insert = Sql.of(ADD);
@@ -65,12 +64,12 @@ public class Members {
         return find(SpaceRole::isOwnerOrAdmin, spaceId);
     }
 
-    /** Those who may moderate the space. */
+    /** The members who may moderate the space. */
     public List<UUID> moderators(UUID spaceId) {
         return find(SpaceRole::moderates, spaceId);
     }
 
-    /** Those of {@code accountIds} who have not left the space. */
+    /** Filters the ids to the people who have not left the space. */
     public List<UUID> withoutDeparted(UUID spaceId, Collection<UUID> accountIds) {
         if (accountIds.isEmpty()) {
             return List.of();
@@ -81,7 +80,7 @@ public class Members {
                                 Sql.of(DEPARTED)
                                         .with(spaceId)
                                         .add(Sql.marks(accountIds.size()), accountIds.toArray())
-                                        .list(connection, row -> Columns.id(row, 1))));
+                                        .ids(connection)));
         return accountIds.stream().filter(id -> !departed.contains(id)).toList();
     }
 
@@ -91,6 +90,6 @@ public class Members {
                 Sql.of(WITH_ROLE)
                         .with(spaceId)
                         .add(Sql.marks(roles.length), roles)
-                        .list(connection, row -> Columns.id(row, 1)));
+                        .ids(connection));
     }
 }

@@ -75,7 +75,7 @@ public class Proposals {
         update(ADD, id, spaceId, authorId, number, title, endsAt);
     }
 
-    /** Adds proposals that are older than this service. Those that are known stay as they are. */
+    /** Adds proposals that are older than this service. Known proposals stay as they are. */
     public void add(List<EarlierProposal> proposals) {
         if (proposals.isEmpty()) {
             return;
@@ -172,7 +172,7 @@ public class Proposals {
                 Sql.of(COLUMNS).add("WHERE id = ?", id).first(connection, Proposals::proposal));
     }
 
-    /** Those of the proposals that this service knows, by id. */
+    /** The requested proposals that this service knows, by id. */
     public Map<UUID, KnownProposal> find(Collection<UUID> ids) {
         return primary.call(connection -> find(connection, ids));
     }

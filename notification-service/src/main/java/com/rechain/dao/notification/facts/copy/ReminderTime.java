@@ -28,7 +28,7 @@ public final class ReminderTime {
     }
 
     /**
-     * The first time at which anyone is reminded. Those who read reminders in their daily summary
+     * The first time at which anyone is reminded. People who read reminders in their daily summary
      * need a whole day, or the vote could be over before their next summary.
      */
     static @Nullable Instant first(Instant startedAt, Instant endsAt, Instant announcedAt) {
@@ -41,7 +41,7 @@ public final class ReminderTime {
         return isEarlier ? summaries : others;
     }
 
-    /** When those are reminded who read no summary; empty if that is not after {@code now}. */
+    /** The reminder time for people who read no summary; empty if that is not after {@code now}. */
     public static Optional<Instant> ahead(KnownProposal proposal, Instant now) {
         return Optional.ofNullable(proposal.startedAt())
                 .map(startedAt -> of(startedAt, proposal.endsAt(), startedAt))

@@ -1,7 +1,4 @@
-/**
- * What this service knows about spaces, members, proposals and delegations. Events keep it up to
- * date. What is older than this service is read by {@link com.rechain.dao.notification.facts.backfill}.
- */
+/** The local copy of spaces, members, proposals and delegations. Events keep it up to date. */
 @NullMarked
 package com.rechain.dao.notification.facts.copy;
 

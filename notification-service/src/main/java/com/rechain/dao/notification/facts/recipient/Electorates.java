@@ -40,14 +40,17 @@ public class Electorates {
         return recipients(spaceId, votes.missingVoters(proposalId, true, after, limit));
     }
 
-    /** The same without the voters whose whole weight delegates have cast. */
+    /**
+     * Like {@link #withoutBallot}, but without the voters whose whole weight delegates have cast.
+     */
     public RecipientPage missing(UUID proposalId, UUID spaceId, @Nullable UUID after, int limit) {
         return recipients(spaceId, votes.missingVoters(proposalId, false, after, limit));
     }
 
     /**
-     * All who could vote on the proposal, also those who have joined by an invitation since it
-     * began. If voting-service is too old to tell, it is the members who had weight at the start.
+     * All people who could vote on the proposal, also those who have joined by an invitation since
+     * it began. If voting-service is too old to tell, it is the members who had weight at the
+     * start.
      */
     public RecipientPage all(
             UUID proposalId, UUID spaceId, Instant startedAt, @Nullable UUID after, int limit) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** The link of a mail, as user-service knows it when the mail is sent. */
 public sealed interface MailLink {
     /**
-     * It can still be used.
+     * The link can still be used.
      *
      * @param path its path on the platform
      * @param code digits that do the same on another device; only a link to sign in has them
@@ -15,6 +15,8 @@ public sealed interface MailLink {
     record Open(String path, @Nullable String code, @Nullable MailInvitee invitee)
             implements MailLink {}
 
-    /** It was used or revoked, has expired, or does not exist. The mail would be of no use. */
+    /**
+     * The link was used or revoked, has expired, or does not exist. The mail would be of no use.
+     */
     record Closed() implements MailLink {}
 }

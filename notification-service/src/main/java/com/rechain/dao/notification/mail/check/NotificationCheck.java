@@ -24,7 +24,7 @@ public class NotificationCheck {
     }
 
     /**
-     * What the mail is to say. Throws if a service does not respond.
+     * The notifications that stay in the mail. Throws if a service does not respond.
      *
      * @param all the notifications in one mail, the oldest first
      */

@@ -1,11 +1,11 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.facts.client.DiscussionApi.CommentState;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.news.feed.Notification;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.CommentState;
 import com.rechain.dao.platform.domain.userservice.AccountStanding;
 import com.rechain.dao.platform.domain.userservice.Contact;
 import java.util.Objects;
@@ -85,7 +85,7 @@ final class NotificationRules {
             case COMMENT_HIDDEN -> reader.seesSpace() && facts.comment(news, CommentState::hidden);
             case COMMENT_SHOWN ->
                     reader.seesSpace() && facts.comment(news, CommentState::isReadable);
-            // These cannot be undone.
+            // These acts of moderation cannot be undone.
             case COMMENT_TAKEN_DOWN, CANCELED, VETOED -> reader.seesSpace();
             case SUCCEEDED,
                     DEFEATED,

@@ -1,12 +1,12 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.facts.client.DiscussionApi.CommentState;
 import com.rechain.dao.notification.facts.copy.Delegations.Edge;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.news.feed.Notification;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.preference.ChosenPreferences;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.CommentState;
 import com.rechain.dao.platform.domain.userservice.AccountInSpace;
 import com.rechain.dao.platform.domain.userservice.AccountStanding;
 import java.time.Instant;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What is true now about the notifications in a batch of mails. Each lookup runs when the first
+ * The current facts about the notifications in a batch of mails. Each lookup runs when the first
  * mail needs it, and throws if a service does not respond.
  *
  * @param missingVoters by proposal, the readers who can vote and have not

@@ -15,13 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Texts by language and key, from {@code phrases/<language>.properties}. A text can have places for
- * values, such as <code>{space}</code>. It is plain text: templates escape it for HTML.
+ * Texts by language and key, from {@code phrases/<language>.properties}. A text can have
+ * placeholders for values, such as <code>{space}</code>. It is plain text: templates escape it for
+ * HTML.
  */
 @ApplicationScoped
 public class Phrases {
     private static final Pattern PLACE = Pattern.compile("\\{(\\w+)}");
-    // Keep a value of the other direction together, and the text around it in order (UAX #9).
+    // These marks keep a value of the other direction together, and the text around it in order
+    // (UAX #9).
     private static final String ISOLATE = "\u2068";
     private static final String END_OF_ISOLATE = "\u2069";
 
@@ -38,7 +40,7 @@ public class Phrases {
         return of(Language.EN).containsKey(key);
     }
 
-    /** The text with this key, with {@code values} in their places. */
+    /** The text with this key, with {@code values} in their placeholders. */
     public String text(Language language, String key, Map<String, String> values) {
         String text = of(language).getProperty(key);
         if (text == null) {
@@ -50,7 +52,7 @@ public class Phrases {
                                 isolated(language, values.getOrDefault(place.group(1), ""))));
     }
 
-    /** The text with this key, which has no places. */
+    /** The text with this key, which has no placeholders. */
     public String text(Language language, String key) {
         return text(language, key, Map.of());
     }

@@ -93,7 +93,7 @@ public class InvitationMailReports {
         if (failures < DELAYED_AFTER_TRIES) {
             return;
         }
-        List<UUID> mails = Sql.of(UNREPORTED).with(now).list(connection, row -> Columns.id(row, 1));
+        List<UUID> mails = Sql.of(UNREPORTED).with(now).ids(connection);
         if (!mails.isEmpty()) {
             Sql.of(REPORTED).add(Sql.marks(mails.size()), mails.toArray()).update(connection);
             add(connection, "DELAYED", mails);
@@ -110,7 +110,7 @@ public class InvitationMailReports {
         }
     }
 
-    /** What user-service is told of an outcome; empty if nothing. */
+    /** The state to report to user-service; empty if there is none. */
     static Optional<String> state(MailOutcome outcome, boolean mailEnabled) {
         if (!mailEnabled) {
             return Optional.of("TURNED_OFF");

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The next state of a mail after an attempt to send it.
  *
- * @param name what metrics call it; also the state of a mail that has ended
+ * @param name the outcome's label in metrics; also the state of a mail that has ended
  * @param remark why it was not sent; empty if it was
  * @param nextTry null if it is not tried again
  */

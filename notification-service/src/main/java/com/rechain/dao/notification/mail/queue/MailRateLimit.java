@@ -34,7 +34,7 @@ class MailRateLimit {
     }
 
     /**
-     * What some results mean for the queue.
+     * The effect of some results on the queue.
      *
      * @param tried the results to store
      * @param failures see {@link SendingState}; 0 unless these results began or prolonged a pause

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind which mail, such as {@code CONFIRM_ADDRESS}
  * @param address null for the address that the account has confirmed
  * @param linkId the link that the mail is about; null if it has none
- * @param values texts for the places in the mail
+ * @param values texts for the placeholders in the mail
  * @param expiresAt when the mail becomes useless; null if it does not
  */
 public record MailRequest(

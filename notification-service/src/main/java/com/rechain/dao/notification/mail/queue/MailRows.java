@@ -139,7 +139,7 @@ class MailRows {
         Sql.of(CLAIM).with(until).add(Sql.marks(ids.size()), ids.toArray()).update(connection);
     }
 
-    /** Stores what has become of mails, unless another lease has replaced theirs. */
+    /** Stores the outcomes of mails, unless another lease has replaced theirs. */
     void store(Connection connection, List<MailOutcome> outcomes, Instant now) throws SQLException {
         try (PreparedStatement end = connection.prepareStatement(END);
                 PreparedStatement delay = connection.prepareStatement(DELAY)) {

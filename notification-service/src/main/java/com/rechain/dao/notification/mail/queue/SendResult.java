@@ -2,10 +2,10 @@ package com.rechain.dao.notification.mail.queue;
 
 /** The result of trying to send a mail once. */
 public sealed interface SendResult {
-    /** The SMTP server has accepted it. */
+    /** The SMTP server has accepted the mail. */
     record Sent() implements SendResult {}
 
-    /** It failed, and can succeed later. */
+    /** The attempt failed, and another can succeed later. */
     record Delayed(String why) implements SendResult {}
 
     /** The SMTP server has said no. The cause can be this mail, or a limit of the account. */
@@ -19,12 +19,12 @@ public sealed interface SendResult {
      */
     record Paused(String why, boolean mayBeThisMail) implements SendResult {}
 
-    /** It was not tried, and is due again at once. */
+    /** The mail was not tried, and is due again at once. */
     record Postponed(String why) implements SendResult {}
 
     /** The SMTP server refuses the address for good. */
     record Refused(String why) implements SendResult {}
 
-    /** There is no reason to send it any more, or no address. */
+    /** There is no reason to send the mail any more, or no address. */
     record Dropped(String why) implements SendResult {}
 }

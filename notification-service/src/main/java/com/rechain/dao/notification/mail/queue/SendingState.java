@@ -38,17 +38,19 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
                 : Duration.between(start(now), now).dividedBy(interval(perMinute)) + 1;
     }
 
-    /** After {@code mails} were claimed at a limited rate. */
+    /** The state after {@code mails} were claimed at a limited rate. */
     SendingState claimed(int mails, int perMinute, Instant now) {
         return new SendingState(start(now).plus(interval(perMinute).multipliedBy(mails)), 0, null);
     }
 
-    /** After a probe was claimed. If its instance crashes, the next one follows its lease. */
+    /**
+     * The state after a probe was claimed. If its instance crashes, the next one follows its lease.
+     */
     SendingState probing(ClaimedMail mail) {
         return new SendingState(mail.claimedUntil(), failures, mail.id());
     }
 
-    /** After a try. Mails that were under way when the pause began do not change it. */
+    /** The state after a try. Mails that were under way when the pause began do not change it. */
     SendingState after(AttemptedMail tried, MailConfig config, Instant now) {
         boolean isProbe = tried.mail().id().equals(probe);
         if (tried.result() instanceof SendResult.Paused paused && (isProbe || !isPaused())) {

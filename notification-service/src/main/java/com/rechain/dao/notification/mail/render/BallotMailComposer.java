@@ -60,7 +60,7 @@ class BallotMailComposer {
             @Nullable String timeZone,
             Map<UUID, String> paths) {}
 
-    /** What writes each of these mails. */
+    /** Returns the function that writes each of these mails. */
     Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
         Supplier<Map<UUID, Contact>> voters =
                 BatchLookup.once(() ->

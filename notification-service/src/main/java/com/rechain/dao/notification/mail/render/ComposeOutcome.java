@@ -2,9 +2,9 @@ package com.rechain.dao.notification.mail.render;
 
 /** The result of composing a mail. */
 public sealed interface ComposeOutcome {
-    /** It can be sent. */
+    /** The mail can be sent. */
     record Ready(RenderedMail rendered) implements ComposeOutcome {}
 
-    /** There is no reason to send it any more, or no address. */
+    /** There is no reason to send the mail any more, or no address. */
     record Useless(String why) implements ComposeOutcome {}
 }

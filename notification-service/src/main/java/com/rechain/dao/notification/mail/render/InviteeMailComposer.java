@@ -48,7 +48,7 @@ class InviteeMailComposer {
         this.clock = clock;
     }
 
-    /** What writes each of these mails. */
+    /** Returns the function that writes each of these mails. */
     Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
         Function<ClaimedMail, Optional<InviteeNews>> current = check.newsOf(mails);
         Supplier<MailFacts> known =
@@ -62,7 +62,7 @@ class InviteeMailComposer {
                                         "Its news is no longer true, or no longer wanted"));
     }
 
-    /** It is not stored. The invitation stands in for the account. */
+    /** This notification is not stored. The invitation stands in for the account. */
     private Notification notification(ClaimedMail mail) {
         return new Notification(
                 mail.id(),

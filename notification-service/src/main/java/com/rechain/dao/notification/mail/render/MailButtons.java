@@ -37,7 +37,7 @@ class MailButtons {
         return new Link(phrases.text(language, key), publicUrl + path);
     }
 
-    /** The button to a place on the page of a proposal. An operator's own page has no places. */
+    /** The button to an anchor on a proposal's page. A custom proposal URL has no anchors. */
     Link toProposal(UUID id, String fragment, Language language, String key) {
         String path =
                 ownProposalPath

@@ -36,8 +36,8 @@ public class MailComposer {
     }
 
     /**
-     * What writes each of these mails. Facts that many of them need are read once, and together. If
-     * that fails, so does writing those mails.
+     * Returns the function that writes each of these mails. Facts that many of them need are read
+     * once, and together. If that fails, so does writing those mails.
      */
     public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
         Supplier<MailFacts> news =

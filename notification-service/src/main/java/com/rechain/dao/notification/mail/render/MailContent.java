@@ -42,7 +42,7 @@ record MailContent(
             List<String> details,
             List<ScoreLine> scores,
             List<String> notes) {
-        /** The same with the name of its space, for a summary of several spaces. */
+        /** This item with the name of its space, for a summary of several spaces. */
         Item in(@Nullable String space) {
             if (space == null) {
                 return this;

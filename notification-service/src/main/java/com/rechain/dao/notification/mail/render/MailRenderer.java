@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Renders a mail as text and as HTML, with the name and the colour of the web app. */
 @ApplicationScoped
 class MailRenderer {
-    /** That of the web app where no other is set. */
+    /** The web app's default brand colour. */
     private static final Rgb DEFAULT_COLOR = Rgb.of("#17594a");
 
     private final Phrases phrases;

@@ -37,7 +37,10 @@ class MailDispatch {
     private static final Logger LOG = Logger.getLogger(MailDispatch.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
-    /** With more, an urgent mail would wait behind them, and their texts would grow old. */
+    /**
+     * With more claimed mails, an urgent mail would wait behind them, and their texts would grow
+     * old.
+     */
     private static final int CLAIMED_PER_CONNECTION = 10;
 
     /**
@@ -98,7 +101,7 @@ class MailDispatch {
                 }
                 List<AttemptedMail> tried = open > 0 ? next(results) : List.of();
                 if (!tried.isEmpty()) {
-                    // Once, because an outage of another service delays all mails.
+                    // Warns only once, because an outage of another service delays all mails.
                     warned = warned || warnOfFailure(tried);
                     store(tried);
                     open -= tried.size();
@@ -139,7 +142,7 @@ class MailDispatch {
         }
     }
 
-    /** The results that there are. Waits for the first one until it is time to claim again. */
+    /** The finished attempts. Waits for the first one until it is time to claim again. */
     private List<AttemptedMail> next(BlockingQueue<AttemptedMail> results)
             throws InterruptedException {
         List<AttemptedMail> tried = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the link in a mail unsubscribes from.
+ * The mails that a link unsubscribes from.
  *
  * @param readerId the reader's account, or without one the hash of the address
  * @param kind the kind of news in the mail; null if it had several
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Subscription(
         UUID readerId, boolean hasAccount, @Nullable NotificationKind kind, Language language) {
-    /** That of an account. */
+    /** The subscription of an account. */
     public Subscription(UUID accountId, @Nullable NotificationKind kind, Language language) {
         this(accountId, true, kind, language);
     }

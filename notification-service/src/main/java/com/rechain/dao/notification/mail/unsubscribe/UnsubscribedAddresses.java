@@ -2,7 +2,6 @@ package com.rechain.dao.notification.mail.unsubscribe;
 
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.news.preference.Preferences;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,12 +29,12 @@ public class UnsubscribedAddresses {
         primary.call(connection -> Sql.of(ADD).with(mailboxId).update(connection));
     }
 
-    /** Those of one or more addresses that are unsubscribed. */
+    /** Filters one or more addresses to the unsubscribed ones. */
     public List<UUID> among(List<UUID> mailboxIds) {
         return primary.call(connection ->
                 Sql.of(FIND)
                         .add(Sql.marks(mailboxIds.size()), mailboxIds.toArray())
-                        .list(connection, row -> Columns.id(row, 1)));
+                        .ids(connection));
     }
 
     /**

@@ -17,13 +17,13 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a mail says about one result, in one language. */
+/** The text of a mail about one result, in one language. */
 public final class ResultText {
     private static final int MAX_NAMES_IN_TITLE = 3;
     private static final int MAX_NAMES_IN_LEAD = 7;
     private static final int MAX_NAMES = 50;
 
-    /** Beyond this, only winners get a line. */
+    /** With more options than this, only winners get a line. */
     private static final int MAX_LINES = 10;
 
     private final VoteResult result;
@@ -36,7 +36,7 @@ public final class ResultText {
     private final Map<String, String> names;
 
     /**
-     * @param names the values for the places {@code proposal} and {@code space}
+     * @param names the values for the placeholders {@code proposal} and {@code space}
      */
     public ResultText(
             ResultResponse response,
@@ -64,7 +64,7 @@ public final class ResultText {
                 key() + ".title", Map.of("winners", labels(result.winners(), MAX_NAMES_IN_TITLE)));
     }
 
-    /** What was decided and why, and whether a second round follows. */
+    /** The decision, its reason, and whether a second round follows. */
     public List<String> lead() {
         List<String> lines = new ArrayList<>();
         if (hasWinners()) {

@@ -27,7 +27,7 @@ public record Notification(
         return knownSpaceName != null || present == null ? knownSpaceName : present.name();
     }
 
-    /** The same as another kind of news. */
+    /** This notification as another kind of news. */
     public Notification as(NotificationKind kind) {
         return new Notification(
                 id, accountId, news.as(kind), createdAt, shownAt, readAt, mailId, knownSpaceName);

@@ -47,7 +47,7 @@ public record NotificationEvent(
         return variant == Variant.WITHDRAWAL || variant == Variant.WITHDRAWAL_CHANGEABLE;
     }
 
-    /** The same as another kind of news. */
+    /** This event as another kind of news. */
     public NotificationEvent as(NotificationKind other) {
         return new NotificationEvent(
                 other,
@@ -62,7 +62,7 @@ public record NotificationEvent(
                 change);
     }
 
-    /** The same under another subject. */
+    /** This event under another subject. */
     public NotificationEvent about(UUID subject) {
         return new NotificationEvent(
                 kind,

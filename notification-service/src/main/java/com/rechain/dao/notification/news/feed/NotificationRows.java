@@ -166,7 +166,7 @@ final class NotificationRows {
                                         row.getInt("unread")));
     }
 
-    /** How many are shown and unread, counted up to a hundred. */
+    /** The number of shown, unread notifications, counted up to a hundred. */
     static int unread(Connection connection, UUID accountId, Instant now) throws SQLException {
         return Sql.of(UNREAD)
                 .with(accountId, now, MAX_UNREAD)
@@ -218,7 +218,7 @@ final class NotificationRows {
                 Sql.of(TOLD)
                         .with(kind, subjectId)
                         .add(Sql.marks(accountIds.size()), accountIds.toArray())
-                        .list(connection, row -> Columns.id(row, 1)));
+                        .ids(connection));
     }
 
     private static Notification notification(ResultSet row) throws SQLException {

@@ -81,15 +81,14 @@ public class DailySummaries {
     }
 
     /**
-     * Takes some people whose summaries are due. What waits for them must be told in the same
-     * transaction.
+     * Takes some people whose summaries are due. Their waiting notifications must be told in the
+     * same transaction.
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public List<UUID> takeDue(int limit) {
         Instant now = clock.instant();
         return primary.call(connection -> {
-            List<UUID> due =
-                    Sql.of(DUE).with(now, limit).list(connection, row -> Columns.id(row, 1));
+            List<UUID> due = Sql.of(DUE).with(now, limit).ids(connection);
             if (!due.isEmpty()) {
                 Sql.of(REMOVE).add(Sql.marks(due.size()), due.toArray()).update(connection);
             }
@@ -102,7 +101,7 @@ public class DailySummaries {
         return List.of(Sql.of(ANY_DUE).with(now));
     }
 
-    /** Those whose summaries are not planned yet. */
+    /** The people whose summaries are not planned yet. */
     public List<Waiting> unplanned(int limit) {
         return primary.call(connection ->
                 Sql.of(UNPLANNED).with(limit).list(connection, DailySummaries::waiting));

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.news.preference;
 
-/** What a notification is about. Preferences are set for each kind. */
+/** The topic of a notification. Preferences are set for each kind. */
 public enum NotificationKind {
     /** Someone invites me to a space. */
     INVITED(Timing.AT_ONCE),
@@ -35,12 +35,12 @@ public enum NotificationKind {
         this.mail = mail;
     }
 
-    /** Whether it is of use only while people can vote. */
+    /** Whether this news is of use only while people can vote. */
     public boolean asksToVote() {
         return this == VOTE_OPENED || this == VOTE_ENDS_SOON;
     }
 
-    /** How people are told who have not chosen. The app shows everything at once. */
+    /** The timings for people without a preference. The app shows everything at once. */
     ChannelTimings byDefault() {
         return new ChannelTimings(Timing.AT_ONCE, mail);
     }

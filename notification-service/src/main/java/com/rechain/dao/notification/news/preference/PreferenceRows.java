@@ -34,7 +34,7 @@ final class PreferenceRows {
     record Owned(UUID accountId, Preference preference) {}
 
     /**
-     * What a person's preferences have in common.
+     * The values that all preferences of a person share.
      *
      * @param version 0 if the person never changed them
      * @param summaryHour null for the default
@@ -70,7 +70,7 @@ final class PreferenceRows {
                 .list(connection, PreferenceRows::owned);
     }
 
-    /** What these people have chosen for a kind, for all spaces and for {@code spaceId}. */
+    /** The preferences of these people for a kind, for all spaces and for {@code spaceId}. */
     static List<Owned> of(
             Connection connection,
             Collection<UUID> accountIds,

@@ -4,12 +4,12 @@ import com.rechain.dao.platform.problem.FieldError;
 
 /** The result of changing preferences. */
 public sealed interface PreferencesOutcome {
-    /** They are stored. */
+    /** The preferences are stored. */
     record Changed(PreferencesView preferences) implements PreferencesOutcome {}
 
-    /** They have changed since the caller read them. */
+    /** The preferences have changed since the caller read them. */
     record Stale() implements PreferencesOutcome {}
 
-    /** They break a rule. */
+    /** The preferences break a rule. */
     record Malformed(FieldError error) implements PreferencesOutcome {}
 }

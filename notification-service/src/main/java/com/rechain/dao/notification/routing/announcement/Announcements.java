@@ -181,7 +181,7 @@ public class Announcements {
                         .update(connection));
     }
 
-    /** Cut to what the column can hold, because the lease is found by its end. */
+    /** The end of a lease, cut to the column's precision, because the lease is found by its end. */
     private Instant leaseEnd(Instant now) {
         return now.plus(config.lease()).truncatedTo(ChronoUnit.MICROS);
     }

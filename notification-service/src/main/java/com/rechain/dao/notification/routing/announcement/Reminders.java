@@ -21,7 +21,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class Reminders {
-    /** So long after a reminder, an admin can send the next one. */
+    /** The shortest time between a reminder and an admin's next one. */
     public static final Duration PAUSE = Duration.ofHours(4);
 
     /** The planned reminder is left out if an admin has sent one within this time. */

@@ -170,7 +170,7 @@ public class CommentEventHandler implements EventHandler {
         }
     }
 
-    /** What the person concerned is told; empty if nothing of theirs was touched. */
+    /** The variant of the news for the person concerned; empty if nothing of theirs was touched. */
     private static Optional<Variant> variant(String action) {
         return switch (action) {
             case "COMMENT_HIDDEN" -> Optional.of(Variant.COMMENT_HIDDEN);

@@ -40,7 +40,7 @@ public class DelegationEventHandler implements EventHandler {
             @Nullable Scope scope,
             @Nullable List<Delegate> delegates) {}
 
-    /** What a delegation applies to. */
+    /** The scope of a delegation. */
     record Scope(@Nullable String kind, @Nullable String topic, @Nullable UUID proposalId) {
         String text() {
             return required(kind, "scope.kind")
@@ -49,7 +49,7 @@ public class DelegationEventHandler implements EventHandler {
         }
     }
 
-    /** Who gets weight. */
+    /** A member who gets weight. */
     record Delegate(UUID delegateId) {}
 
     @Override

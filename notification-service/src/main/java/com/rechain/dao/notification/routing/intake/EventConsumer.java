@@ -13,11 +13,11 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 public class EventConsumer {
-    private final EventBackfill history;
+    private final EventBackfill backfill;
     private final EventDispatcher dispatcher;
 
-    EventConsumer(EventBackfill history, EventDispatcher dispatcher) {
-        this.history = history;
+    EventConsumer(EventBackfill backfill, EventDispatcher dispatcher) {
+        this.backfill = backfill;
         this.dispatcher = dispatcher;
     }
 
@@ -34,7 +34,7 @@ public class EventConsumer {
     }
 
     private void apply(ConsumerRecord<String, String> record) throws InterruptedException {
-        if (history.isNews(record)) {
+        if (backfill.isNews(record)) {
             dispatcher.dispatch(record);
         }
     }

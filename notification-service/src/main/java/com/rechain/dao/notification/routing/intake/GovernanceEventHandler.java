@@ -31,7 +31,7 @@ public class GovernanceEventHandler implements EventHandler {
     /** The settings that are read. */
     record Settings(@Nullable Voting voting) {}
 
-    /** When votes end. */
+    /** The voting settings, with the time zone in which votes end. */
     record Voting(@Nullable String timeZone) {}
 
     @Override

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member had before a person or a proposal changed it, as {@code membership.changed.v1}
- * says.
+ * A member's role and weight before a person or a proposal changed them, as {@code
+ * membership.changed.v1} says.
  *
  * @param changedBy null if a proposal made the change
  */

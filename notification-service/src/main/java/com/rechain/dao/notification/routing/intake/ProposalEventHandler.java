@@ -202,7 +202,7 @@ public class ProposalEventHandler implements EventHandler {
                 List.of(proposal.authorId()));
     }
 
-    /** Under the subject of the announcement, so that an author who could vote is told once. */
+    /** Uses the subject of the announcement, so that an author who could vote is told once. */
     private void tellAuthorOfFailure(KnownProposal proposal, @Nullable String reason) {
         notifications.tell(
                 NotificationEvent.ofProposal(

@@ -36,7 +36,7 @@ class TurnoutReads {
     private final VotingServiceApi votes;
     private final Contacts contacts;
     private final Proposals proposals;
-    private final ProposalBackfill history;
+    private final ProposalBackfill backfill;
     private final Clock clock;
     private final Electorates electorates;
 
@@ -44,20 +44,20 @@ class TurnoutReads {
             @RestClient VotingServiceApi votes,
             Contacts contacts,
             Proposals proposals,
-            ProposalBackfill history,
+            ProposalBackfill backfill,
             Clock clock,
             Electorates electorates) {
         this.votes = votes;
         this.contacts = contacts;
         this.proposals = proposals;
-        this.history = history;
+        this.backfill = backfill;
         this.clock = clock;
         this.electorates = electorates;
     }
 
     /** The proposal if it is published, also if its event has not arrived yet. */
     Optional<KnownProposal> proposal(UUID id) {
-        history.learn(id);
+        backfill.learn(id);
         return proposals.find(id);
     }
 
@@ -67,7 +67,7 @@ class TurnoutReads {
                 .map(turnout -> view(proposal, turnout));
     }
 
-    /** A page of those who have not voted, sorted by id; empty until voting begins. */
+    /** A page of voters without a ballot, sorted by id; empty until voting begins. */
     Optional<MissingVoterPage> missing(
             KnownProposal proposal, boolean withAddresses, int limit, @Nullable String cursor) {
         UUID after = Cursor.after(cursor);

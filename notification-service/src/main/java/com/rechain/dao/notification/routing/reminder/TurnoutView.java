@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** How many have voted, and when the others can be reminded. */
+/** The turnout of a vote, and when its missing voters can be reminded. */
 @Schema(name = "AdminTurnout")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record TurnoutView(

@@ -1,6 +1,7 @@
 /**
- * For the admins of a space: how many have voted, who has not, and a reminder on request. The
- * numbers and ids come from voting-service, and never include a choice.
+ * Lets admins see who has not voted, and remind these people. The turnout is served here because
+ * its response includes the reminder times, which only this service stores. Numbers and ids come
+ * from voting-service, and never include a choice.
  */
 @NullMarked
 package com.rechain.dao.notification.routing.reminder;

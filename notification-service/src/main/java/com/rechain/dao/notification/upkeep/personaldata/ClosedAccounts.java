@@ -16,7 +16,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class ClosedAccounts implements PersonalDataRemoval {
-    // In steps, so that each statement is fast.
+    // The deletions run in steps, so that each statement is fast.
     private static final List<String> DELETIONS =
             List.of(
                     "DELETE FROM notification WHERE account_id = ? LIMIT 5000",

@@ -85,7 +85,7 @@ final class DeliveryRows {
     /** Claims deliveries that are due, and begins an attempt for each. */
     static List<ClaimedDelivery> claim(Connection connection, Instant now, Instant until, int limit)
             throws SQLException {
-        List<UUID> due = Sql.of(DUE).with(now, limit).list(connection, row -> Columns.id(row, 1));
+        List<UUID> due = Sql.of(DUE).with(now, limit).ids(connection);
         List<ClaimedDelivery> claimed = new ArrayList<>();
         for (UUID id : due) {
             Sql.of(CLAIM).with(until, id).update(connection);

@@ -2,20 +2,20 @@ package com.rechain.dao.notification.facts.backfill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.notification.facts.client.ProposalServiceApi.VoteResponse;
 import com.rechain.dao.notification.facts.copy.EarlierProposal;
 import com.rechain.dao.notification.facts.copy.VotePhase;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.VoteResponse;
 import java.time.Instant;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is taken over of proposals that are older than the service. */
+/** Tests what is taken over of proposals that are older than the service. */
 class ProposalBackfillTest {
     private static final Instant INSTALLED = Instant.parse("2026-05-10T12:00:00Z");
 
-    // What has happened since the installation is told by events, so it does not count yet.
+    // Changes since the installation arrive as events, so they do not count yet.
     @ParameterizedTest
     @CsvSource({
         ", , , PUBLISHED",

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a mail after a try. */
+/** Tests what becomes of a mail after a try. */
 class MailOutcomeTest {
     private static final Instant NOW = Instant.parse("2026-05-10T12:00:00Z");
 

@@ -76,7 +76,7 @@ public class BoxAccess {
         return seenBy(userId).test(box);
     }
 
-    /** The same for the boxes of one request. It looks each membership up once. */
+    /** Like {@link #maySee}, for the boxes of one request. It looks each membership up once. */
     public Predicate<Box> seenBy(Optional<UUID> userId) {
         Map<UUID, Membership> known = new HashMap<>();
         return box ->

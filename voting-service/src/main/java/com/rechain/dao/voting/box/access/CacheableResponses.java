@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Responses about a box. Those about a box in a private space may not be cached. */
+/** Builds responses about a vote that shared caches may keep, unless its space is private. */
 @ApplicationScoped
 public class CacheableResponses {
     private final SpaceVisibility visibility;

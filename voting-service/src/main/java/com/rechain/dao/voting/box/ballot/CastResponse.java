@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.box.ballot;
 
 /**
- * What the writer responds to a ballot: the outcome, and how fresh a later read must be to include
- * the ballot.
+ * The writer's response to a ballot: the outcome, and how fresh a later read must be to include the
+ * ballot.
  *
  * @param freshness microseconds on the primary's clock after the commit; 0 if nothing was committed
  */

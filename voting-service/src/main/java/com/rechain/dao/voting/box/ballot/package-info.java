@@ -1,6 +1,6 @@
 /**
- * What goes into the writer and what comes out: the ballot that a voter casts, its outcome and its
- * receipt.
+ * The contents of a box, which casting, counting and secret votes share: a ballot, its outcome and
+ * its receipt, and the sums of the stored ballots.
  */
 @NullMarked
 package com.rechain.dao.voting.box.ballot;

@@ -6,7 +6,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** The result of withdrawing a candidate. */
 sealed interface WithdrawalOutcome {
 
-    /** All who have withdrawn by now. */
+    /** All candidates who have withdrawn by now. */
     @Schema(name = "Withdrawals")
     record Withdrawn(
             @Schema(description = "The numbers of the candidates, from 1") List<Integer> withdrawn)

@@ -62,7 +62,7 @@ public class ElectorateReads {
     }
 
     /**
-     * The same from the database of {@code connection}.
+     * The voter's weight and delegations, from the database of {@code connection}.
      *
      * @param delegated whether anybody in the electorate has delegated weight
      */
@@ -83,7 +83,8 @@ public class ElectorateReads {
     }
 
     /** A page of the weight that a voter received, in the order in which sourcesRoot hashes it. */
-    public Page<FlowView> received(UUID proposalId, UUID voterId, int limit, @Nullable String cursor) {
+    public Page<FlowView> received(
+            UUID proposalId, UUID voterId, int limit, @Nullable String cursor) {
         int after = cursor == null ? BEFORE_ALL : (int) Cursor.decode(cursor, 1).number(0);
         FlowQuery query = new FlowQuery(proposalId, voterId, after, limit + 1);
         return Page.of(

@@ -31,7 +31,7 @@ public class VoterLookup {
     public record Found(VoterView view, boolean hasBallot) {}
 
     /**
-     * Empty if the person is not in the electorate.
+     * The voter; empty if the person is not in the electorate.
      *
      * @throws ProblemException {@code unavailable} if that depends on user-service, which does not
      *     answer

@@ -1,5 +1,5 @@
 /**
- * Takes in the events of other services. Those about proposals create, move and cancel ballot
+ * Takes in the events of other services. Events about proposals create, move and cancel ballot
  * boxes.
  */
 @NullMarked

@@ -1,7 +1,4 @@
-/**
- * What voting needs to know about published proposals, from the events and the internal API of
- * proposal-service.
- */
+/** The data of published proposals, from the events and the internal API of proposal-service. */
 @NullMarked
 package com.rechain.dao.voting.box.proposal;
 

@@ -20,7 +20,7 @@ public class SpaceRoles {
     }
 
     /**
-     * Empty if the user has the role, or a higher one.
+     * The refusal; empty if the user has the role, or a higher one.
      *
      * @param forbidden the detail for a member with a lower role
      */

@@ -1,5 +1,5 @@
 /**
- * What voting needs to know about spaces and their members, from the events and the internal API of
+ * The visibility of spaces and the roles of their members, from the events and the internal API of
  * user-service.
  */
 @NullMarked

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.counting.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
@@ -13,7 +14,6 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.WithdrawalRows;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
-import com.rechain.dao.voting.box.proposal.ProposalServiceApi;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.log.store.LogEntryRows;
 import com.rechain.dao.voting.log.store.LogHead;
@@ -56,7 +56,7 @@ public class VoteArchives {
     }
 
     /**
-     * What is known of an archive before its first byte is sent.
+     * The facts of an archive that are known before its first byte is sent.
      *
      * @param since the size of a checkpoint that the caller has seen, or 0
      * @param fresh an instant at which the database had all that the checkpoint covers
@@ -70,7 +70,7 @@ public class VoteArchives {
             long fresh) {}
 
     /**
-     * What an archive proves.
+     * The outcome that an archive proves.
      *
      * @param last the record that the checkpoint must cover
      */
@@ -80,7 +80,7 @@ public class VoteArchives {
         }
     }
 
-    /** Waits a moment for a new result to get its place in the log; empty if it does not. */
+    /** Waits a moment for a new result to get its position in the log; empty if it does not. */
     public Optional<Content> prepare(Subject result, long since) {
         Optional<Content> content = prepareNow(result, since);
         for (int attempt = 1; attempt < ATTEMPTS && content.isEmpty(); attempt++) {

@@ -1,3 +1,7 @@
+/**
+ * Closes votes: locks the box, counts all ballots again, compares with the counters, and certifies
+ * the result.
+ */
 @NullMarked
 package com.rechain.dao.voting.counting.closing;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Whether an option was funded from the budget when its turn came.
  *
  * @param left the money that was left when its turn came
- * @param tieBreak what put it before others with equal support, if there were any
+ * @param tieBreak the rule that put it before others with equal support, if there were any
  */
 record OfferStep(
         int choice,

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What decided a vote, as one sentence.
+ * The reason that decided a vote, as one sentence.
  *
  * @param options the options that the sentence names
  */
@@ -50,7 +50,7 @@ record ReasonStep(StepCode code, String text, List<Option> options) implements S
         return reasons;
     }
 
-    /** The option that was drawn, or all of them if there were several places. */
+    /** The option that was drawn, or all of them if there were several seats. */
     private static List<Option> drawn(JsonNode result, List<Option> tied) {
         Option first = Option.of(result, result.path("drawn"));
         List<Option> drawn = new ArrayList<>(List.of(first));

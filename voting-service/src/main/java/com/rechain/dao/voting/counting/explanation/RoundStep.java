@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param elected the options that win in this round
  * @param transfer the part of a winner's ballots that goes on to other options
  * @param eliminated the options that are eliminated after this round
- * @param tieBreak what decided between options with equal weight
+ * @param tieBreak the rule that decided between options with equal weight
  */
 record RoundStep(
         int round,

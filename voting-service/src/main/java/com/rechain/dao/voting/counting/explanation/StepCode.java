@@ -19,7 +19,7 @@ public enum StepCode {
     APPROVAL,
     MINIMUM_APPROVAL,
 
-    // What decided the vote.
+    // Reasons that decide the vote.
     SEALED,
     DRAWN,
     SURVEY,

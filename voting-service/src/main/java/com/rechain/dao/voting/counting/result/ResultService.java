@@ -35,7 +35,7 @@ public class ResultService {
             return new ResultKey(UUID.fromString(parts[0]), Boolean.parseBoolean(parts[1]));
         }
 
-        /** What {@link #parse} reads. */
+        /** The key as text, which {@link #parse} reads. */
         @Override
         public String toString() {
             return proposalId + " " + explain;

@@ -1,7 +1,4 @@
-/**
- * Closes votes: counts all ballots again, compares with the counters, and certifies the result.
- * Shows certified results over HTTP.
- */
+/** Stores certified results, and serves them as JSON, as tables and as vote files. */
 @NullMarked
 package com.rechain.dao.voting.counting.result;
 

@@ -100,7 +100,10 @@ public class TallyService {
                 .orElseThrow(() -> new IllegalStateException("the box is missing in the database"));
     }
 
-    /** The same from the replica, if that has every commit up to {@code required}, and the box. */
+    /**
+     * Reads the tally from the replica, if that has every commit up to {@code required}, and the
+     * box.
+     */
     public TallyReading readFromReplica(Box box, long required) {
         return reading(
                         box,

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data that a running tally is shown from, read over one connection.
  *
- * @param totals those of a secret vote, once they are decrypted
+ * @param totals the totals of a secret vote, once they are decrypted
  */
 record TallySnapshot(
         BoxStatus row, Tally tally, Eligibility eligible, @Nullable List<BigInteger> totals) {
@@ -38,7 +38,7 @@ record TallySnapshot(
                 eligible);
     }
 
-    /** Empty if the database of {@code connection} lacks the box. */
+    /** The snapshot; empty if the database of {@code connection} lacks the box. */
     static Optional<TallySnapshot> find(Connection connection, Box box) throws SQLException {
         Optional<BoxStatus> row = BoxRows.status(connection, box.proposalId());
         return row.isEmpty() ? Optional.empty() : Optional.of(read(connection, box, row.get()));

@@ -48,7 +48,7 @@ class OpenVotes {
         this.invitees = invitees;
         this.reads = reads;
         this.clock = clock;
-        // It only adds spaces that the person has left, so it changes with the memberships.
+        // This cache only adds spaces that the person has left, so it changes with the memberships.
         votedIn =
                 caches.create(
                         CacheSpec.<UUID, List<UUID>>named("voter-spaces")

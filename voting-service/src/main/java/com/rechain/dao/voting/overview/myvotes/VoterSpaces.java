@@ -66,7 +66,7 @@ public class VoterSpaces {
 
     /** The spaces in which the person has had a vote. */
     static List<UUID> of(Connection connection, UUID voterId) throws SQLException {
-        return Sql.of(FIND).with(voterId).list(connection, row -> Columns.id(row, 1));
+        return Sql.of(FIND).with(voterId).ids(connection);
     }
 
     private void add(Vote vote) {
@@ -79,10 +79,8 @@ public class VoterSpaces {
     }
 
     private List<UUID> voters(Vote vote, UUID after) {
-        return primary.call(connection ->
-                Sql.of(VOTERS)
-                        .with(vote.proposalId(), after, CHUNK)
-                        .list(connection, row -> Columns.id(row, 1)));
+        return primary.call(
+                connection -> Sql.of(VOTERS).with(vote.proposalId(), after, CHUNK).ids(connection));
     }
 
     private void add(UUID spaceId, List<UUID> voters) {

@@ -21,7 +21,7 @@ class Trusteeships implements PersonalData {
             WHERE trustee.user_id = ? AND trustee.group_id > ? ORDER BY trustee.group_id LIMIT 100\
             """;
 
-    /** A place among the trustees of a space. */
+    /** A seat among the trustees of a space. */
     record Trusteeship(UUID spaceId, UUID groupId, String state, Instant namedAt) {}
 
     @Override

@@ -40,7 +40,7 @@ public class EventDelivery {
     }
 
     /**
-     * Returns when the event is on its way to all of them.
+     * Returns when the event is on its way to all viewers.
      *
      * @throws RuntimeException if some could not be checked; the event can be delivered again
      */

@@ -131,7 +131,7 @@ public class LiveVotes {
 
     private void look() {
         if (!feeds.isEmpty()) {
-            // Those who watch wait for the end of their vote.
+            // Viewers wait for the end of their vote.
             activity.note();
         }
         long now = System.nanoTime();

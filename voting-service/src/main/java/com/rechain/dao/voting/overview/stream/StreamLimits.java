@@ -17,7 +17,7 @@ final class StreamLimits {
         this.config = config;
     }
 
-    /** Who a stream is counted for. */
+    /** The account or network that a stream counts against. */
     sealed interface Holder {
         /** The account of a caller with a valid access token. */
         record Account(String id) implements Holder {}
@@ -37,11 +37,11 @@ final class StreamLimits {
 
     /** Whether a stream may be opened. */
     enum Admission {
-        /** It counts until {@link #close}. */
+        /** The stream counts until {@link #close}. */
         ADMITTED,
-        /** This instance has as many as it may have. */
+        /** This instance has as many streams as it may have. */
         INSTANCE_FULL,
-        /** The caller has as many as they may have. */
+        /** The caller has as many streams as they may have. */
         CALLER_FULL
     }
 

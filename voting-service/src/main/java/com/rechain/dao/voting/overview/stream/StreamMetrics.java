@@ -27,7 +27,8 @@ public class StreamMetrics {
         this.clock = clock;
         events = registry.counter("dao.streams.events");
         delay = registry.timer("dao.streams.delay");
-        // They exist from the start: an alert on their increase would miss the first refusal.
+        // The counters exist from the start: an alert on their increase would miss the first
+        // refusal.
         for (Admission reason : List.of(Admission.INSTANCE_FULL, Admission.CALLER_FULL)) {
             String label = reason.name().toLowerCase(Locale.ROOT);
             refusals.put(reason, registry.counter("dao.streams.refused", "reason", label));

@@ -44,7 +44,7 @@ final class StreamSubscriber {
         this.sent = sent;
     }
 
-    /** Who watches; empty without a valid access token. */
+    /** The viewer; empty without a valid access token. */
     Optional<Caller> caller() {
         return caller;
     }

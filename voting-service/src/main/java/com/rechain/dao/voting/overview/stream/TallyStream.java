@@ -21,7 +21,7 @@ public final class TallyStream {
 
     /**
      * @param first the newest event of the vote
-     * @param place gives back the place of the stream
+     * @param place gives back the slot of the stream
      */
     TallyStream(
             Box box,
@@ -38,7 +38,7 @@ public final class TallyStream {
         this.place = place;
     }
 
-    /** Ends it with the response of {@code request}. */
+    /** Ends the stream with the response of {@code request}. */
     void endWith(RoutingContext request) {
         RequestEnd.always(request, this::end);
     }
@@ -48,7 +48,7 @@ public final class TallyStream {
         viewer.begin(first);
         votes.join(box, viewer);
         if (over.get()) {
-            // It ended before it joined.
+            // The stream ended before it joined.
             votes.leave(box, viewer);
         }
     }

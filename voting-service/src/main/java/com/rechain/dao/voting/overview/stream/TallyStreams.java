@@ -34,7 +34,7 @@ public class TallyStreams {
 
     /** The result of opening a stream. */
     sealed interface Opening {
-        /** Its response can be sent. */
+        /** The stream's response can be sent. */
         record Opened(TallyStream stream) implements Opening {}
 
         /** There are too many streams. */
@@ -91,7 +91,8 @@ public class TallyStreams {
     }
 
     private static Problem full() {
-        // Random, so that those who were refused together do not come back together.
+        // The delay is random, so that clients that were refused together do not come back
+        // together.
         int seconds = 1 + ThreadLocalRandom.current().nextInt(SPREAD_SECONDS);
         return PlatformProblem.UNAVAILABLE
                 .with("Too many people are watching votes at the moment. Read the tally instead.")

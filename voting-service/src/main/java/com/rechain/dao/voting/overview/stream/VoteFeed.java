@@ -14,7 +14,7 @@ final class VoteFeed {
     private volatile @Nullable TallyEvent newest;
     private volatile long delivered;
 
-    /** Where tallies are read. */
+    /** The source of tallies. */
     interface Source {
         /** The tally of {@code box} now, with every commit up to {@code required}. */
         TallyEvent read(Box box, long required);
@@ -41,7 +41,7 @@ final class VoteFeed {
         viewers.add(viewer);
         TallyEvent known = newest;
         if (known != null) {
-            // It can have changed since the viewer got its first event.
+            // The tally can have changed since the viewer got its first event.
             viewer.offer(known);
         }
     }
@@ -50,7 +50,7 @@ final class VoteFeed {
         viewers.remove(viewer);
     }
 
-    /** Whether it can be forgotten, by {@link System#nanoTime}. */
+    /** Whether this feed can be forgotten, by {@link System#nanoTime}. */
     boolean isAbandoned(long now) {
         return viewers.isEmpty() && pace.isResting(now);
     }

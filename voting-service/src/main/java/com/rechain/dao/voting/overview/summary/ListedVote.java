@@ -17,7 +17,7 @@ record ListedVote(Box box, BoxStatus status, Eligible eligible) {
     private static final Set<QuorumBase> OF_WEIGHT =
             Set.of(QuorumBase.CAST, QuorumBase.FOR_ABSTAIN, QuorumBase.FOR, QuorumBase.AGAINST);
 
-    /** Where the standing of a vote comes from. */
+    /** The source of a vote's standing. */
     enum Source {
         NONE,
         /** The counters, which are read for all votes of the list at once. */

@@ -102,7 +102,7 @@ public class SharedSummaries {
                                 .build());
     }
 
-    /** In the order of {@code ids}, without the votes that are unknown. */
+    /** The summaries in the order of {@code ids}, without the votes that are unknown. */
     Collection<Summarized> find(List<UUID> ids) {
         Instant now = clock.instant();
         return freshness

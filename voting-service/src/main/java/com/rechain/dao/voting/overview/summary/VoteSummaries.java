@@ -34,7 +34,8 @@ public class VoteSummaries {
     }
 
     /**
-     * In the order of {@code ids}, without the votes that are unknown or that the user may not see.
+     * The summaries in the order of {@code ids}, without the votes that are unknown or that the
+     * user may not see.
      */
     Found find(List<UUID> ids, Optional<UUID> userId) {
         List<SharedSummaries.Summarized> votes = visible(ids, userId);

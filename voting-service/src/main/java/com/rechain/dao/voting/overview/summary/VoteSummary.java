@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What a list shows of one vote. */
+/** The figures that a list shows of one vote. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record VoteSummary(
         UUID proposalId,

@@ -2,7 +2,6 @@ package com.rechain.dao.voting.overview.voters;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
@@ -46,7 +45,7 @@ public class MissingVoterReads {
         this.invitees = invitees;
     }
 
-    /** Those of {@code people} who are missing. */
+    /** Filters {@code people} to the missing voters. */
     List<UUID> among(UUID proposalId, boolean withRepresented, List<UUID> people) {
         return ids(
                 missing(proposalId, withRepresented)
@@ -55,7 +54,9 @@ public class MissingVoterReads {
                                 people.toArray()));
     }
 
-    /** A page of them and of the invitees, after the person with the id {@code after}. */
+    /**
+     * A page of the missing voters and of the invitees, after the person with the id {@code after}.
+     */
     RecipientPage find(UUID proposalId, boolean withRepresented, @Nullable UUID after, int limit) {
         Optional<Box> box = boxes.find(proposalId);
         if (after == null) {
@@ -79,6 +80,6 @@ public class MissingVoterReads {
     }
 
     private List<UUID> ids(Sql select) {
-        return reads.read(connection -> select.list(connection, row -> Columns.id(row, 1)));
+        return reads.read(connection -> select.ids(connection));
     }
 }

@@ -2,7 +2,6 @@ package com.rechain.dao.voting.overview.voters;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
@@ -31,9 +30,7 @@ class VoterReads {
         UUID from = after == null ? Ids.BEFORE_ALL : after;
         return RecipientPage.of(
                 reads.read(connection ->
-                        Sql.of(VOTERS)
-                                .with(proposalId, from, limit + 1)
-                                .list(connection, row -> Columns.id(row, 1))),
+                        Sql.of(VOTERS).with(proposalId, from, limit + 1).ids(connection)),
                 boxes.find(proposalId)
                         .map(box -> invitees.unclaimed(box, from, limit + 1))
                         .orElse(List.of()),

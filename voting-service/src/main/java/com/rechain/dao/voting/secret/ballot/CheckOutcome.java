@@ -5,14 +5,14 @@ import com.rechain.dao.voting.box.ballot.CastOutcome;
 
 /** The outcome of checking an encrypted ballot. */
 public sealed interface CheckOutcome {
-    /** It goes to the writer. */
+    /** The ballot goes to the writer. */
     record Valid() implements CheckOutcome {}
 
     record Invalid(Fault broken) implements CheckOutcome {}
 
-    /** It was not looked at, because too many wait. */
+    /** The ballot was not checked, because too many wait. */
     record Busy() implements CheckOutcome {}
 
-    /** The writer would refuse it, so its proofs were not checked. */
+    /** The writer would refuse the ballot, so its proofs were not checked. */
     record Refused(CastOutcome why) implements CheckOutcome {}
 }

@@ -31,7 +31,7 @@ final class CheckerPace {
         }
     }
 
-    /** A ballot that has its place in the backlog must be checked before its box is locked. */
+    /** A ballot that has its slot in the backlog must be checked before its box is locked. */
     void noteSecretBallot(Duration untilEnd) {
         if (untilEnd.compareTo(LAST_MINUTE) <= 0) {
             hurryUntil = clock.read() + HURRY.toNanos();

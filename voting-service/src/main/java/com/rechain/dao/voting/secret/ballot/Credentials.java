@@ -36,7 +36,7 @@ class Credentials {
         this.seal = seal;
     }
 
-    /** Empty until the vote has opened. */
+    /** The election; empty until the vote has opened. */
     Optional<Election> election(UUID proposalId) {
         Election known = elections.getIfPresent(proposalId);
         if (known != null) {
@@ -81,7 +81,7 @@ class Credentials {
         return read;
     }
 
-    /** Empty if the person is not in the electorate. */
+    /** The person's public credential; empty if the person is not in the electorate. */
     Optional<String> publicOf(Box box, UUID userId) {
         Function<UUID, Optional<String>> of =
                 id ->
@@ -96,7 +96,7 @@ class Credentials {
                 .map(found -> Objects.requireNonNullElse(found.view().inviteeId(), userId));
     }
 
-    /** Empty if the vote has no keys: not yet, or no longer. */
+    /** The server's keys; empty if the vote has none: not yet, or no longer. */
     Optional<ElectionKeys> keys(UUID proposalId) {
         return reads.read(connection -> SecretElectionRows.sealedKeys(connection, proposalId))
                 .map(sealed -> seal.open(proposalId, sealed));

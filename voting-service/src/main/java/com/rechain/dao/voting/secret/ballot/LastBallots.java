@@ -22,7 +22,7 @@ import org.jboss.logging.Logger;
 class LastBallots {
     private static final Logger LOG = Logger.getLogger(LastBallots.class);
 
-    /** It begins so long before the end, so that one late round does no harm. */
+    /** Holding a box begins this long before the end, so that one late round does no harm. */
     private static final Duration AHEAD = Duration.ofSeconds(2);
 
     private static final Duration HOLD = Duration.ofSeconds(4);

@@ -19,12 +19,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * The threads that check proofs. They are few, their backlog is short, and each voter has one place
+ * The threads that check proofs. They are few, their backlog is short, and each voter has one slot
  * in it: so a flood of ballots or of false proofs leaves the other processors to open votes.
  */
 @ApplicationScoped
 class ProofPool {
-    /** In the last minute of a vote, so many answers may wait. They take about 50 MB. */
+    /** The number of answers that may wait in the last minute of a vote. They take about 50 MB. */
     private static final int LAST_MINUTE_BACKLOG = 60_000;
 
     private final ExecutorService threads;
@@ -48,7 +48,7 @@ class ProofPool {
     }
 
     /**
-     * Takes a place, if there is one. It must be given back by {@link #leave}. Never blocks.
+     * Takes a slot, if there is one. It must be given back by {@link #leave}. Never blocks.
      *
      * @param isLastChance whether the vote ends too soon to send the ballot again
      */

@@ -63,7 +63,7 @@ public class SecretCloser {
         failures = metrics.counter("dao.secret.closing.failures");
     }
 
-    /** On a worker thread, because it computes for seconds. */
+    /** Runs on a worker thread, because it computes for seconds. */
     @Scheduled(
             identity = "decrypt the secret votes that have ended",
             every = "${dao.closing.every:1s}",

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Who holds the key of a secret vote, and how far it is. */
+/** The key holders and the progress of a secret vote. */
 @Schema(name = "SecretVote")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record SecretVoteView(
@@ -21,7 +21,7 @@ public record SecretVoteView(
         @Schema(description = "The vote is canceled if its result is not opened by then")
                 Instant openBy) {
 
-    /** How far a secret vote is. */
+    /** The stage of a secret vote. */
     @Schema(name = "SecretStep")
     public enum Step {
         VOTING,

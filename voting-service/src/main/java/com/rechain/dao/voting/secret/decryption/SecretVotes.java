@@ -65,7 +65,10 @@ class SecretVotes {
         });
     }
 
-    /** Empty if the part is stored, or no longer needed. */
+    /**
+     * Takes a trustee's partial decryption. Returns no problem if it is stored, or no longer
+     * needed.
+     */
     Optional<Problem> open(Found vote, TrusteeGroup.Trustee trustee, String decryption) {
         String tally = vote.stored.tally();
         if (tally == null || vote.view.step() == SecretVoteView.Step.CANCELED) {

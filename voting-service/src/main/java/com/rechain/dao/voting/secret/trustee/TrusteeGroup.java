@@ -65,12 +65,12 @@ public record TrusteeGroup(
         return trustees.stream().filter(one -> one.userId.equals(userId)).findFirst();
     }
 
-    /** What an election publishes of the group, once its ceremony is over. */
+    /** The public parameters of the group, once its ceremony is over. */
     public String parameters() {
         return ceremony().parameters(parsed(Round.POLYNOMIAL), parsed(Round.SHARE)).toString();
     }
 
-    /** Empty when the ceremony is over. */
+    /** The current round; empty when the ceremony is over. */
     Optional<Round> round() {
         return Stream.of(Round.values()).filter(round -> messages(round).isEmpty()).findFirst();
     }

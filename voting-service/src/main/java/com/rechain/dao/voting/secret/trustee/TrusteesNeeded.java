@@ -17,7 +17,7 @@ public record TrusteesNeeded(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID proposalId) {
     public static final String TYPE = "trustees.needed.v1";
 
-    /** What the trustees are to do. */
+    /** The task of the trustees. */
     public enum Task {
         BEGIN,
         CONTINUE,

@@ -58,7 +58,7 @@ record ExplanationCase(
     private static final String HALF =
             "'approval':{'base':'FOR_AGAINST','comparison':'GE','numerator':'1','denominator':'2'}";
 
-    /** One for each way in which a vote is decided. */
+    /** One case for each way in which a vote is decided. */
     static List<ExplanationCase> all() {
         return VOTES.lines().map(ExplanationCase::of).toList();
     }

@@ -21,7 +21,7 @@ final class ElectorateTotals {
     private long proxies;
     private @Nullable UUID last;
 
-    /** Only as many as a secret vote can have. */
+    /** The ids of the voters, but only as many as a secret vote can have. */
     private final List<UUID> ids = new ArrayList<>();
 
     void add(Voter voter) {

@@ -70,7 +70,10 @@ final class LeasedWrites {
                 work);
     }
 
-    /** The same, but {@code holdsLease} locks the row of the lease, or throws if it is lost. */
+    /**
+     * Like {@link #transact}, but {@code holdsLease} locks the row of the lease, or throws if it is
+     * lost.
+     */
     <T> T finish(SqlFunction<Connection, ?> holdsLease, SqlFunction<Connection, T> work) {
         T result =
                 primary.transact(connection -> {

@@ -2,7 +2,10 @@ package com.rechain.dao.voting.box.electorate.invitee;
 
 /** The result of looking for the invitations that a person has accepted. */
 public enum InviteeOutcome {
-    /** One of them is frozen in an open vote. Only the primary is sure to have the entry yet. */
+    /**
+     * An accepted invitation is frozen in an open vote. Only the primary is sure to have the entry
+     * yet.
+     */
     INVITED,
     NOT_INVITED,
     /** user-service did not answer. */

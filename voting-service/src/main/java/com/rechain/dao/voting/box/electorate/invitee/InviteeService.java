@@ -47,7 +47,7 @@ public class InviteeService {
         return box.rules().inviteesEligible() ? askAndAdmit(userId) : InviteeOutcome.NOT_INVITED;
     }
 
-    /** The same for a person whose spaces are known. */
+    /** Admits a person whose spaces are known. */
     public InviteeOutcome admit(UUID userId, List<JoinedSpace> memberships) {
         List<JoinedSpace> accepted =
                 memberships.stream().filter(space -> space.invitationId() != null).toList();
@@ -64,7 +64,7 @@ public class InviteeService {
     }
 
     /**
-     * Admits all who have accepted to one vote, so that a list of its voters is complete.
+     * Admits all invitees who have accepted to one vote, so that a list of its voters is complete.
      *
      * @throws RuntimeException if user-service does not answer
      */
@@ -108,7 +108,8 @@ public class InviteeService {
     }
 
     private void claim(Invitee invitee, UUID userId) {
-        // First and by itself: the row is in another shard, and does no harm without an entry.
+        // This row is written first and by itself: it is in another shard, and does no harm without
+        // an entry.
         primary.call(
                 connection -> VoterSpaceRows.add(connection, invitee.spaceId(), List.of(userId)));
         primary.transact(connection -> InviteeRows.claim(connection, invitee, userId));

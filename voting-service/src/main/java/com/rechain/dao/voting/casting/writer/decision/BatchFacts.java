@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What a transaction has read and locked before it decides a batch.
+ * The facts that a transaction has read and locked before it decides a batch.
  *
  * @param weights the weight that each locked entry gives now: the entries of the voters, and of the
  *     delegates who may lose weight to them

@@ -25,8 +25,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one transaction writes for a batch of ballots. The ballots are decided one by one in their
- * order, so a later ballot of a voter sees the earlier one. Pure: it does not read the database.
+ * The rows that one transaction writes for a batch of ballots. The ballots are decided one by one
+ * in their order, so a later ballot of a voter sees the earlier one. Pure: it does not read the
+ * database.
  */
 public final class BatchPlan {
 

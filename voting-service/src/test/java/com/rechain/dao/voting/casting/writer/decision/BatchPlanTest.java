@@ -26,7 +26,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a batch writes if it has several ballots of one voter, or repeated idempotency keys. */
+/**
+ * Tests what a batch writes if it has several ballots of one voter, or repeated idempotency keys.
+ */
 class BatchPlanTest {
     private static final BigInteger WEIGHT = BigInteger.valueOf(7);
 

@@ -32,7 +32,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What happens to each ballot of a batch after a failed or lost transaction. */
+/** Tests what happens to each ballot of a batch after a failed or lost transaction. */
 class BatchWriterTest {
 
     private final Box box = Ballots.box();
