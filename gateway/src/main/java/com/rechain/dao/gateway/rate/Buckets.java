@@ -20,7 +20,7 @@ public final class Buckets implements Subscriber {
 
     private static final Logger LOG = Logger.getLogger(Buckets.class);
 
-    /** Beyond it, the callers with the fewest requests are forgotten. */
+    /** Beyond this number, the callers with the fewest requests are forgotten. */
     private static final int MAX_BUCKETS = 50_000;
 
     private static final Duration KEPT = Duration.ofHours(2);
@@ -68,10 +68,13 @@ public final class Buckets implements Subscriber {
         Bucket[] found = new Bucket[keys.length];
         for (int i = 0; i < keys.length; i++) {
             Bucket bucket = bucket(keys[i], now);
-            long delay = bucket.delay(now);
+            long delay = bucket.tokens().delay(now);
             if (delay > 0) {
                 return new Refusal(
-                        keys[i], bucket.quota(), Duration.ofNanos(delay), bucket.noteRefusal(now));
+                        keys[i],
+                        bucket.tokens().capacity(),
+                        Duration.ofNanos(delay),
+                        bucket.noteRefusal(now));
             }
             found[i] = bucket;
         }
@@ -95,7 +98,7 @@ public final class Buckets implements Subscriber {
         try {
             Key key = new Key(RequestKind.valueOf(fields[1]), Scope.valueOf(fields[2]), fields[3]);
             long now = ticker.read();
-            bucket(key, now).debit(Long.parseLong(fields[4]), now);
+            bucket(key, now).tokens().debit(Long.parseLong(fields[4]), now);
         } catch (IllegalArgumentException _) {
             LOG.debugf("Ignored the requests that another version has counted: %s", message);
         }

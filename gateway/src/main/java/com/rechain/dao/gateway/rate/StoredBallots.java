@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * again and again. Any other ballot may be its voter's first. Thread-safe.
  */
 final class StoredBallots {
-    /** Beyond it, the ballots that are changed least often are forgotten. */
+    /** Beyond this number, the ballots that are changed least often are forgotten. */
     private static final int MAX_BALLOTS = 20_000;
 
-    /** So many refusals in a minute are no mistakes of a person. */
+    /** More refusals a minute than this indicate a script. */
     static final int MANY_REFUSALS = 60;
 
     private static final int ID_FROM = "/api/v1/proposals/".length();

@@ -9,7 +9,12 @@
  *       for its address, or refuses it with 429.
  *   <li>{@link com.rechain.dao.gateway.rate.Buckets} keeps the counts in memory, and exchanges
  *       those of busy callers with the other gateways. No request waits for Redis.
+ *   <li>{@link com.rechain.dao.gateway.rate.AccountConcurrencyLimit} queues it while its account
+ *       has too many requests running.
  * </ol>
+ *
+ * <p>A new limit needs a {@code RequestKind}, its numbers in {@code RateLimitsConfig}, and rows in
+ * {@code docs/rate-limits.md}.
  */
 @NullMarked
 package com.rechain.dao.gateway.rate;

@@ -3,20 +3,21 @@ package com.rechain.dao.voting.secret.ballot;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.platform.limit.TokenBucket;
 import java.time.Duration;
 import java.util.UUID;
 
 /**
  * Voters who have sent a false proof within ten minutes share five checks a second. So they cannot
- * keep the checkers busy, or take the places of other voters.
+ * keep the checkers busy, or take the slots of other voters.
  */
 final class FalseProofLimit {
-    private static final long INTERVAL = Duration.ofMillis(200).toNanos();
-    private static final int AT_ONCE = 20;
+    private static final int BURST = 20;
+    private static final Duration REFILL = Duration.ofSeconds(4);
 
     private final Ticker clock;
     private final Cache<UUID, Boolean> senders;
-    private long usedUntil;
+    private final TokenBucket checks;
 
     FalseProofLimit(Ticker clock) {
         this.clock = clock;
@@ -25,7 +26,7 @@ final class FalseProofLimit {
                         .ticker(clock)
                         .expireAfterWrite(Duration.ofMinutes(10))
                         .build();
-        usedUntil = clock.read();
+        checks = new TokenBucket(BURST, REFILL, clock.read());
     }
 
     void note(UUID voterId) {
@@ -33,16 +34,6 @@ final class FalseProofLimit {
     }
 
     boolean admits(UUID voterId) {
-        return senders.getIfPresent(voterId) == null || takeShared();
-    }
-
-    private synchronized boolean takeShared() {
-        long now = clock.read();
-        long ahead = Math.max(0, usedUntil - now) + INTERVAL;
-        if (ahead > AT_ONCE * INTERVAL) {
-            return false;
-        }
-        usedUntil = now + ahead;
-        return true;
+        return senders.getIfPresent(voterId) == null || checks.tryAcquire(clock.read());
     }
 }
