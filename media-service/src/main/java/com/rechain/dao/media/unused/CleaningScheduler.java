@@ -3,11 +3,10 @@ package com.rechain.dao.media.unused;
 import com.rechain.dao.media.content.DiscardedContents;
 import com.rechain.dao.media.store.StoreException;
 import com.rechain.dao.media.upload.PartialUploads;
+import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
-import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import java.util.function.IntSupplier;
 import org.jboss.logging.Logger;
 
@@ -19,19 +18,17 @@ import org.jboss.logging.Logger;
 public class CleaningScheduler {
     private static final Logger LOG = Logger.getLogger(CleaningScheduler.class);
 
+    private final DueWork work;
     private final UnusedFiles unused;
     private final PartialUploads uploads;
     private final DiscardedContents discarded;
-    private volatile boolean stopping;
 
-    CleaningScheduler(UnusedFiles unused, PartialUploads uploads, DiscardedContents discarded) {
+    CleaningScheduler(
+            UnusedFiles unused, PartialUploads uploads, DiscardedContents discarded, DueWork work) {
+        this.work = work;
         this.unused = unused;
         this.uploads = uploads;
         this.discarded = discarded;
-    }
-
-    void stop(@Observes ShutdownEvent event) {
-        stopping = true;
     }
 
     @Scheduled(
@@ -43,12 +40,10 @@ public class CleaningScheduler {
         repeat("delete content that is not needed", discarded::deleteDue);
     }
 
-    /** Repeats a step until nothing is left to do. */
+    /** Drains one task. Its failure is logged, so that the other tasks still run. */
     private void repeat(String task, IntSupplier step) {
         try {
-            while (!stopping && step.getAsInt() > 0) {
-                // The next ones.
-            }
+            work.drain(() -> step.getAsInt() > 0);
         } catch (StoreException e) {
             LOG.warnf("Failed to %s; will retry: %s", task, e);
         } catch (RuntimeException e) {

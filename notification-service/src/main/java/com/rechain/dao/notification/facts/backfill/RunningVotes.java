@@ -1,9 +1,8 @@
 package com.rechain.dao.notification.facts.backfill;
 
-import io.quarkus.runtime.ShutdownEvent;
+import com.rechain.dao.platform.background.schedule.DueWork;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 
 /**
  * Reads the votes that were running when this service was installed, so that their voters are
@@ -12,15 +11,13 @@ import jakarta.enterprise.event.Observes;
 @ApplicationScoped
 public class RunningVotes {
 
+    private final DueWork work;
     private final ProposalBackfill proposals;
     private volatile boolean finished;
 
-    RunningVotes(ProposalBackfill proposals) {
+    RunningVotes(ProposalBackfill proposals, DueWork work) {
+        this.work = work;
         this.proposals = proposals;
-    }
-
-    void stop(@Observes ShutdownEvent event) {
-        finished = true;
     }
 
     @Scheduled(
@@ -28,8 +25,9 @@ public class RunningVotes {
             every = "5s",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void read() {
-        while (!finished) {
-            finished = !proposals.readRunning();
+        if (!finished) {
+            work.drain(proposals::readRunning);
+            finished = true;
         }
     }
 }

@@ -1,7 +1,6 @@
 package com.rechain.dao.notification.mail.queue;
 
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -35,7 +34,6 @@ public class MailQueue {
     private final MailRateLimit gate;
     private final InvitationMailReports reports;
     private final MailConfig config;
-    private final ExpiredRows oldRows;
     private final MeterRegistry metrics;
     private final Clock clock;
     private final AtomicLong waiting = new AtomicLong();
@@ -48,7 +46,6 @@ public class MailQueue {
             MailRateLimit gate,
             InvitationMailReports reports,
             MailConfig config,
-            ExpiredRows oldRows,
             MeterRegistry metrics,
             Clock clock) {
         this.primary = primary;
@@ -56,7 +53,6 @@ public class MailQueue {
         this.gate = gate;
         this.reports = reports;
         this.config = config;
-        this.oldRows = oldRows;
         this.metrics = metrics;
         this.clock = clock;
         metrics.gauge("dao.mail.waiting", waiting);
@@ -90,7 +86,7 @@ public class MailQueue {
     }
 
     /**
-     * Claims up to {@code most} mails that are due, as far as the rate and a pause allow. Those
+     * Claims up to {@code most} mails that are due, as far as the rate and a pause allow. Mails
      * that a person waits for come first.
      */
     @Transactional
@@ -151,7 +147,7 @@ public class MailQueue {
                 && rows.sentFreelySince(connection, now.minus(config.giveUpAfter().dividedBy(2)));
     }
 
-    /** Cut to what the column can hold, because a lease is found by its end. */
+    /** The end of a lease, cut to the column's precision, because a lease is found by its end. */
     private Instant leaseEnd(Instant start) {
         return start.plus(config.lease()).truncatedTo(ChronoUnit.MICROS);
     }
@@ -183,10 +179,5 @@ public class MailQueue {
         Instant oldest = now.oldest();
         oldestAgeSeconds.set(
                 oldest == null ? 0 : Duration.between(oldest, clock.instant()).toSeconds());
-    }
-
-    @Scheduled(every = "1h", delayed = "14m")
-    void purge() throws SQLException {
-        oldRows.delete("mail", "ended_at", config.kept());
     }
 }

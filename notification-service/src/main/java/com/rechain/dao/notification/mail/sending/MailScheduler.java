@@ -9,7 +9,6 @@ import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.replica.monitor.ReplicaPace;
-import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,13 +22,13 @@ import org.jboss.logging.Logger;
 public class MailScheduler {
     private static final Logger LOG = Logger.getLogger(MailScheduler.class);
 
+    private final DueWork work;
     private final NotificationMails notifications;
     private final MailQueue queue;
     private final MailDispatch dispatch;
     private final MailConfig config;
     private final ReplicaPace pace;
     private final BooleanSupplier isDue;
-    private volatile boolean stopping;
 
     MailScheduler(
             NotificationMails notifications,
@@ -38,6 +37,7 @@ public class MailScheduler {
             MailConfig config,
             ReplicaPace pace,
             DueWork work) {
+        this.work = work;
         isDue =
                 work.watch(
                         "mails",
@@ -53,10 +53,6 @@ public class MailScheduler {
         if (!config.enabled()) {
             LOG.warn("Mail is turned off: nothing is sent. Set dao.mail.enabled to change that");
         }
-    }
-
-    void stop(@Observes ShutdownEvent event) {
-        stopping = true;
     }
 
     @Scheduled(
@@ -90,9 +86,10 @@ public class MailScheduler {
     private List<ClaimedMail> claim(int most) {
         try {
             pace.awaitReplica();
-            List<ClaimedMail> mails = stopping || !queue.hasDue() ? List.of() : queue.claim(most);
+            List<ClaimedMail> mails =
+                    work.isStopping() || !queue.hasDue() ? List.of() : queue.claim(most);
             return mails.isEmpty()
-                            && !stopping
+                            && !work.isStopping()
                             && notifications.hasDue()
                             && notifications.collect() > 0
                     ? queue.claim(most)

@@ -1,6 +1,5 @@
 package com.rechain.dao.notification.news.feed;
 
-import com.rechain.dao.notification.NotificationConfig;
 import com.rechain.dao.notification.news.feed.NotificationRows.NewRow;
 import com.rechain.dao.notification.news.preference.ChannelTimings;
 import com.rechain.dao.notification.news.preference.DailySummaries;
@@ -8,13 +7,10 @@ import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.news.preference.Preferences;
 import com.rechain.dao.notification.news.preference.Timing;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.platform.storage.sql.Primary;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,8 +30,6 @@ public class Notifications {
     private final Primary primary;
     private final Preferences preferences;
     private final DailySummaries summaries;
-    private final NotificationConfig config;
-    private final ExpiredRows oldRows;
     private final MeterRegistry metrics;
     private final Clock clock;
 
@@ -43,15 +37,11 @@ public class Notifications {
             Primary primary,
             Preferences preferences,
             DailySummaries summaries,
-            NotificationConfig config,
-            ExpiredRows oldRows,
             MeterRegistry metrics,
             Clock clock) {
         this.primary = primary;
         this.preferences = preferences;
         this.summaries = summaries;
-        this.config = config;
-        this.oldRows = oldRows;
         this.metrics = metrics;
         this.clock = clock;
     }
@@ -65,7 +55,7 @@ public class Notifications {
         Instant now = clock.instant();
         Map<UUID, ChannelTimings> timings = preferences.of(accountIds, news.kind(), news.spaceId());
         List<NewRow> rows = new ArrayList<>();
-        // In the order of the key, so that two transactions cannot block each other.
+        // Rows are added in the order of the key, so that two transactions cannot block each other.
         accountIds.stream()
                 .distinct()
                 .filter(account -> !account.equals(news.actorId()))
@@ -83,7 +73,7 @@ public class Notifications {
     }
 
     /**
-     * Tells these people like {@link #tell}. Those who have the same subject as news of the kind
+     * Tells these people like {@link #tell}. People who have the same subject as news of the kind
      * {@code other} keep that one notification, and get it by the more urgent of both preferences.
      */
     @Transactional(Transactional.TxType.MANDATORY)
@@ -119,7 +109,10 @@ public class Notifications {
         };
     }
 
-    /** Tells some people what waits for their daily summary, if it is due. Returns how many. */
+    /**
+     * Releases the notifications of some daily summaries that are due. Returns the number of
+     * people.
+     */
     @Transactional
     public int tellSummaries() {
         List<UUID> people = summaries.takeDue(SUMMARIES_AT_ONCE);
@@ -133,7 +126,7 @@ public class Notifications {
         return people.size();
     }
 
-    /** What is in these mails, the oldest first. */
+    /** The notifications in these mails, the oldest first. */
     public List<Notification> inMails(Collection<UUID> mailIds) {
         return mailIds.isEmpty()
                 ? List.of()
@@ -154,10 +147,5 @@ public class Notifications {
         Instant last = until.isBefore(now) ? until : now;
         primary.call(
                 connection -> NotificationRows.markReadUntil(connection, accountId, last, now));
-    }
-
-    @Scheduled(every = "1h", delayed = "12m")
-    void purge() throws SQLException {
-        oldRows.delete("notification", "created_at", config.kept());
     }
 }

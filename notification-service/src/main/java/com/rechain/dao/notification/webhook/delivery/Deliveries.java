@@ -12,15 +12,12 @@ import com.rechain.dao.platform.background.webhook.WebhookResult;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.time.ExponentialBackoff;
 import com.rechain.dao.tally.json.CanonicalJson;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +37,6 @@ public class Deliveries {
     private final WebhookConfig config;
     private final ExponentialBackoff pause;
     private final ObjectMapper json;
-    private final ExpiredRows oldRows;
     private final MeterRegistry metrics;
     private final Clock clock;
 
@@ -49,7 +45,6 @@ public class Deliveries {
             Webhooks webhooks,
             WebhookConfig config,
             ObjectMapper json,
-            ExpiredRows oldRows,
             MeterRegistry metrics,
             Clock clock) {
         this.primary = primary;
@@ -57,7 +52,6 @@ public class Deliveries {
         this.config = config;
         this.pause = new ExponentialBackoff(config.firstPause(), config.longestPause());
         this.json = json;
-        this.oldRows = oldRows;
         this.metrics = metrics;
         this.clock = clock;
     }
@@ -149,11 +143,5 @@ public class Deliveries {
         } catch (JsonProcessingException e) {
             throw new PoisonEventException("its payload is not JSON", e);
         }
-    }
-
-    @Scheduled(every = "1h", delayed = "16m")
-    void purge() throws SQLException {
-        oldRows.delete("webhook_attempt", "started_at", config.kept());
-        oldRows.delete("webhook_delivery", "created_at", config.kept());
     }
 }

@@ -7,12 +7,10 @@ import com.rechain.dao.platform.background.webhook.WebhookClient;
 import com.rechain.dao.platform.background.webhook.WebhookKeys;
 import com.rechain.dao.platform.background.webhook.WebhookRequest;
 import com.rechain.dao.platform.background.webhook.WebhookResult;
-import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +26,15 @@ import org.jboss.logging.Logger;
 public class DeliveryScheduler {
     private static final Logger LOG = Logger.getLogger(DeliveryScheduler.class);
 
+    private final DueWork work;
     private final Deliveries deliveries;
     private final WebhookKeys keys;
     private final WebhookClient client;
     private final BooleanSupplier isDue;
-    private volatile boolean stopping;
 
     DeliveryScheduler(
             Deliveries deliveries, WebhookConfig config, Clock clock, Vertx vertx, DueWork work) {
+        this.work = work;
         isDue = work.watch("webhooks", DeliveryRows::anyDue);
         this.deliveries = deliveries;
         this.keys = new WebhookKeys(config.secret().map(String::valueOf));
@@ -52,18 +51,13 @@ public class DeliveryScheduler {
         client.close();
     }
 
-    void stop(@Observes ShutdownEvent event) {
-        stopping = true;
-    }
-
     @Scheduled(
             identity = "look for due webhooks",
             every = "${dao.webhook.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
-        boolean due = isDue.getAsBoolean();
-        while (due && !stopping && sendDue()) {
-            // Repeat until nothing is due.
+        if (isDue.getAsBoolean()) {
+            work.drain(this::sendDue);
         }
     }
 

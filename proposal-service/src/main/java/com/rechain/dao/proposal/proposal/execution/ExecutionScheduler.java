@@ -6,10 +6,8 @@ import com.rechain.dao.proposal.proposal.ProposalRepository;
 import com.rechain.dao.proposal.proposal.execution.ExecutionService.Claim;
 import com.rechain.dao.proposal.proposal.execution.ExecutionService.DueProposals;
 import com.rechain.dao.proposal.proposal.execution.attempt.LeasedAction;
-import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,19 +19,16 @@ import org.jboss.logging.Logger;
 public class ExecutionScheduler {
     private static final Logger LOG = Logger.getLogger(ExecutionScheduler.class);
 
+    private final DueWork work;
     private final ExecutionService executions;
     private final ActionRunner runner;
     private final BooleanSupplier isDue;
-    private volatile boolean stopping;
 
     ExecutionScheduler(ExecutionService executions, ActionRunner runner, DueWork work) {
+        this.work = work;
         isDue = work.watch("executions", ProposalRepository::anyDueExecution);
         this.executions = executions;
         this.runner = runner;
-    }
-
-    void stop(@Observes ShutdownEvent event) {
-        stopping = true;
     }
 
     @Scheduled(
@@ -41,9 +36,8 @@ public class ExecutionScheduler {
             every = "${dao.proposal.scheduler.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
-        boolean due = isDue.getAsBoolean();
-        while (due && !stopping && runDue() > 0) {
-            // Repeat until nothing is due.
+        if (isDue.getAsBoolean()) {
+            work.drain(() -> runDue() > 0);
         }
     }
 
@@ -59,7 +53,7 @@ public class ExecutionScheduler {
     private void run(Claim first) {
         try {
             Optional<Claim> claim = Optional.of(first);
-            while (claim.isPresent() && !stopping) {
+            while (claim.isPresent() && !work.isStopping()) {
                 Optional<LeasedAction> next = executions.next(claim.get());
                 claim = next.flatMap(leased -> executions.recordResult(leased, runner.run(leased)));
             }

@@ -1,14 +1,10 @@
 package com.rechain.dao.proposal.proposal.sorting;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -18,7 +14,6 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class SortKeyHistory {
-    private static final Duration KEPT = Duration.ofDays(1);
     private static final String INCREMENT_CHANGE_NUMBER =
             "UPDATE proposal_sort_counter SET last_change = last_change + 1 WHERE id = 1";
     private static final String KEEP =
@@ -28,11 +23,9 @@ public class SortKeyHistory {
             """;
 
     private final EntityManager entities;
-    private final ExpiredRows oldRows;
 
-    SortKeyHistory(EntityManager entities, ExpiredRows oldRows) {
+    SortKeyHistory(EntityManager entities) {
         this.entities = entities;
-        this.oldRows = oldRows;
     }
 
     /**
@@ -52,10 +45,5 @@ public class SortKeyHistory {
                 .setParameter("endsAt", before.endsAt())
                 .setParameter("now", now)
                 .executeUpdate();
-    }
-
-    @Scheduled(every = "10m", delayed = "5m")
-    void purge() throws SQLException {
-        oldRows.delete("proposal_sort_history", "changed_at", KEPT);
     }
 }

@@ -24,10 +24,12 @@ public class WordIndex {
             LIMIT :batch FOR UPDATE SKIP LOCKED\
             """;
 
+    private final DueWork work;
     private final EntityManager entities;
     private final BooleanSupplier isDue;
 
     WordIndex(EntityManager entities, DueWork work) {
+        this.work = work;
         isDue = work.watch("words", _ -> List.of(Sql.of(ANY_MISSING)));
         this.entities = entities;
     }
@@ -49,9 +51,8 @@ public class WordIndex {
             delayed = "10s",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void catchUp() {
-        int stored = isDue.getAsBoolean() ? BATCH : 0;
-        while (stored == BATCH) {
-            stored = QuarkusTransaction.requiringNew().call(this::storeMissing);
+        if (isDue.getAsBoolean()) {
+            work.drain(() -> QuarkusTransaction.requiringNew().call(this::storeMissing) == BATCH);
         }
     }
 

@@ -1,15 +1,12 @@
 package com.rechain.dao.user.identity.link;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.mail.MailRequested;
 import com.rechain.dao.user.identity.mail.Mails;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,20 +20,15 @@ import org.jspecify.annotations.Nullable;
 /** Creates, opens, uses and revokes the links in mails. Each link can be used once. */
 @ApplicationScoped
 public class MailLinks implements AccountClosingStep {
-    /** So that people who open an old link learn what has become of it. */
-    private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(30);
-
     private final LinkRows rows;
     private final LinkTokens tokens;
     private final Mails mails;
-    private final ExpiredRows oldRows;
     private final Clock clock;
 
-    MailLinks(LinkRows rows, LinkTokens tokens, Mails mails, ExpiredRows oldRows, Clock clock) {
+    MailLinks(LinkRows rows, LinkTokens tokens, Mails mails, Clock clock) {
         this.rows = rows;
         this.tokens = tokens;
         this.mails = mails;
-        this.oldRows = oldRows;
         this.clock = clock;
     }
 
@@ -139,7 +131,7 @@ public class MailLinks implements AccountClosingStep {
                 .filter(link -> tokens.isCode(link.id(), code));
     }
 
-    /** What the link with this token is for, whatever has become of it. */
+    /** The purpose of the link with this token, in any state. */
     public Optional<LinkKind> kind(String token) {
         return find(token).map(stored -> stored.link().kind());
     }
@@ -152,7 +144,7 @@ public class MailLinks implements AccountClosingStep {
                 .map(StoredLink::link);
     }
 
-    /** What has become of the link with this token; empty if there is none. */
+    /** The state of the link with this token; empty if there is none. */
     public Optional<LinkState> state(String token) {
         return find(token).map(stored -> stored.stateAt(clock.instant()));
     }
@@ -201,11 +193,6 @@ public class MailLinks implements AccountClosingStep {
     @Override
     public void close(UUID accountId) {
         rows.forget(accountId, clock.instant());
-    }
-
-    @Scheduled(every = "1h", delayed = "15m")
-    void purge() throws SQLException {
-        oldRows.delete("mail_link", "expires_at", KEPT_AFTER_EXPIRY);
     }
 
     private Optional<StoredLink> find(String token) {

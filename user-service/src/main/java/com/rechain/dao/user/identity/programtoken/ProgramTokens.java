@@ -4,7 +4,6 @@ import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
@@ -19,9 +18,7 @@ import com.rechain.dao.user.identity.programtoken.CreateTokenOutcome.WrongPasswo
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.web.Client;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,13 +33,10 @@ import org.jspecify.annotations.Nullable;
 public class ProgramTokens implements AccountClosingStep {
     // Requests at the same time may exceed it by a few.
     private static final int MAX_TOKENS = 50;
-    // Longer than any access token that was issued for it.
-    private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(7);
 
     private final ProgramTokenRows rows;
     private final AccountService accounts;
     private final PasswordConfirmation passwords;
-    private final ExpiredRows oldRows;
     private final AccountNotices notices;
     private final SecurityLog log;
     private final Clock clock;
@@ -51,14 +45,12 @@ public class ProgramTokens implements AccountClosingStep {
             ProgramTokenRows rows,
             AccountService accounts,
             PasswordConfirmation passwords,
-            ExpiredRows oldRows,
             AccountNotices notices,
             SecurityLog log,
             Clock clock) {
         this.rows = rows;
         this.accounts = accounts;
         this.passwords = passwords;
-        this.oldRows = oldRows;
         this.notices = notices;
         this.log = log;
         this.clock = clock;
@@ -135,10 +127,5 @@ public class ProgramTokens implements AccountClosingStep {
     @Override
     public void suspend(UUID accountId) {
         revokeAll(accountId);
-    }
-
-    @Scheduled(every = "1h", delayed = "20m")
-    void purge() throws SQLException {
-        oldRows.delete("program_token", "expires_at", KEPT_AFTER_EXPIRY);
     }
 }

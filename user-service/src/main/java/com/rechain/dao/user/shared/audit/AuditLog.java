@@ -8,10 +8,8 @@ import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -37,27 +35,17 @@ public class AuditLog {
 
     private final Primary primary;
     private final ReplicaReads reads;
-    private final ExpiredRows oldRows;
     private final ObjectMapper json;
-    private final AuditConfig config;
     private final Clock clock;
 
-    AuditLog(
-            Primary primary,
-            ReplicaReads reads,
-            ExpiredRows oldRows,
-            ObjectMapper json,
-            AuditConfig config,
-            Clock clock) {
+    AuditLog(Primary primary, ReplicaReads reads, ObjectMapper json, Clock clock) {
         this.primary = primary;
         this.reads = reads;
-        this.oldRows = oldRows;
         this.json = json;
-        this.config = config;
         this.clock = clock;
     }
 
-    /** What an entry is about: an account, a space, or an account in a space. */
+    /** The subject of an entry: an account, a space, or an account in a space. */
     public record Subject(@Nullable UUID userId, @Nullable UUID spaceId) {
         public static Subject user(UUID id) {
             return new Subject(id, null);
@@ -133,11 +121,6 @@ public class AuditLog {
         if (filter.until() != null) {
             select.where("recorded_at < ?", filter.until());
         }
-    }
-
-    @Scheduled(every = "1h", delayed = "25m")
-    void purge() throws SQLException {
-        oldRows.delete("audit_entry", "recorded_at", config.kept());
     }
 
     private AuditEntry entry(ResultSet row) throws SQLException {

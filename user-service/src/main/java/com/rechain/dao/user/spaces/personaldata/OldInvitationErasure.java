@@ -1,5 +1,6 @@
 package com.rechain.dao.user.spaces.personaldata;
 
+import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import io.quarkus.scheduler.Scheduled;
@@ -23,10 +24,12 @@ class OldInvitationErasure {
             WHERE expires_at > ? AND expires_at <= ? AND mailbox <> '' LIMIT 1000\
             """;
 
+    private final DueWork work;
     private final Primary primary;
     private final Clock clock;
 
-    OldInvitationErasure(Primary primary, Clock clock) {
+    OldInvitationErasure(Primary primary, Clock clock, DueWork work) {
+        this.work = work;
         this.primary = primary;
         this.clock = clock;
     }
@@ -35,9 +38,8 @@ class OldInvitationErasure {
     @Scheduled(every = "6h", delayed = "25m")
     void forget() {
         Instant until = clock.instant().minus(KEPT);
-        while (forget(until) > 0) {
-            // In steps, so that locks are short.
-        }
+        // In steps, so that locks are short.
+        work.drain(() -> forget(until) > 0);
     }
 
     private int forget(Instant until) {

@@ -42,6 +42,7 @@ public class SequencerScheduler {
     /** Without entries, a step only looks after the checkpoint and its key. */
     private static final long IDLE_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
+    private final DueWork work;
     private final Primary primary;
 
     private final Invalidations invalidations;
@@ -64,6 +65,7 @@ public class SequencerScheduler {
             MeterRegistry metrics,
             Clock clock,
             DueWork work) {
+        this.work = work;
         isDue = work.watch("log", _ -> List.of(LogQueueRows.any()));
         this.primary = primary;
         caches.observe((tag, _) -> {
@@ -105,10 +107,7 @@ public class SequencerScheduler {
     private void tick() {
         try {
             if (wanted.getAndSet(false)) {
-                while (primary.call(sequencer::step) == Sequencer.Step.BEHIND
-                        && !timer.isShutdown()) {
-                    // Repeat until the queue is empty.
-                }
+                work.drain(() -> primary.call(sequencer::step) == Sequencer.Step.BEHIND);
                 steppedAt = System.nanoTime();
             }
             if (hasNewOrigin) {

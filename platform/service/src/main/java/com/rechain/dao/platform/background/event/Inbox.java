@@ -1,33 +1,26 @@
 package com.rechain.dao.platform.background.event;
 
 import com.rechain.dao.platform.storage.sql.Columns;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import io.agroal.api.AgroalDataSource;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.Duration;
 
 /** Records which events have been applied, in the same transactions that apply them. */
 @ApplicationScoped
 public class Inbox {
-    // Longer than Kafka keeps an event, so that replaying a whole topic changes nothing.
-    private static final Duration KEPT = Duration.ofDays(14);
     // IGNORE can only hide a duplicate key, because nothing else can go wrong with this row.
     private static final String INSERT =
             "INSERT IGNORE INTO inbox (aggregate_id, consumer, event_id, seen_at) VALUES (?, ?, ?, ?)";
 
     private final AgroalDataSource primary;
-    private final ExpiredRows oldRows;
     private final Clock clock;
 
-    Inbox(AgroalDataSource primary, ExpiredRows oldRows, Clock clock) {
+    Inbox(AgroalDataSource primary, Clock clock) {
         this.primary = primary;
-        this.oldRows = oldRows;
         this.clock = clock;
     }
 
@@ -47,10 +40,5 @@ public class Inbox {
         } catch (SQLException e) {
             throw new IllegalStateException("Failed to write to the inbox", e);
         }
-    }
-
-    @Scheduled(every = "1h", delayed = "10m")
-    void purge() throws SQLException {
-        oldRows.delete("inbox", "seen_at", KEPT);
     }
 }

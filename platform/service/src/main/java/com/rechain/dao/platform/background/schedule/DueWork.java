@@ -2,7 +2,9 @@ package com.rechain.dao.platform.background.schedule;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import jakarta.enterprise.context.ApplicationScoped;
+import io.quarkus.runtime.ShutdownEvent;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -20,9 +22,10 @@ import org.jboss.logging.Logger;
 
 /**
  * Finds out with one statement which scheduled tasks of a service have something to do. Tasks that
- * run in the same second share it.
+ * run in the same second share it. Repeats the steps of a task until it is done or the service
+ * stops.
  */
-@ApplicationScoped
+@Singleton
 public class DueWork {
     private static final Logger LOG = Logger.getLogger(DueWork.class);
     private static final long SHARED_NANOS = Duration.ofMillis(400).toNanos();
@@ -32,6 +35,7 @@ public class DueWork {
     private final SortedMap<String, Function<Instant, List<Sql>>> tasks = new TreeMap<>();
     private Set<String> idle = Set.of();
     private long probedAt = System.nanoTime();
+    private volatile boolean stopping;
 
     DueWork(Primary primary, Clock clock) {
         this.primary = primary;
@@ -48,6 +52,28 @@ public class DueWork {
     public synchronized BooleanSupplier watch(String task, Function<Instant, List<Sql>> queries) {
         tasks.put(task, queries);
         return () -> isDue(task);
+    }
+
+    /**
+     * Repeats a step until nothing is left to do or the service stops. An exception ends the loop
+     * and reaches the caller.
+     *
+     * @param step does a part of the work, and returns whether more may be left
+     */
+    public void drain(BooleanSupplier step) {
+        boolean more = true;
+        while (more && !stopping) {
+            more = step.getAsBoolean();
+        }
+    }
+
+    /** Whether the service is stopping, so that a task must claim no new work. */
+    public boolean isStopping() {
+        return stopping;
+    }
+
+    void stop(@Observes ShutdownEvent event) {
+        stopping = true;
     }
 
     private synchronized boolean isDue(String task) {

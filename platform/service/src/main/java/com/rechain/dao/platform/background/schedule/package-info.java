@@ -1,6 +1,7 @@
 /**
- * Scheduled tasks: they begin once the tables exist, and share one statement that finds out which
- * of them are due.
+ * Scheduled tasks. {@code ScheduledWork} lets them begin once the tables exist. {@code DueWork}
+ * finds the tasks that are due and repeats their steps. {@code RetentionScheduler} deletes expired
+ * rows.
  */
 @NullMarked
 package com.rechain.dao.platform.background.schedule;

@@ -6,10 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.narayana.jta.QuarkusTransaction;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -18,7 +16,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,16 +30,13 @@ public class IdempotencyKeys {
     public static final String REPLAYED_HEADER = "Idempotency-Replayed";
 
     private static final int CLAIM_ATTEMPTS = 5;
-    private static final Duration KEPT = Duration.ofHours(24);
 
     private final AgroalDataSource primary;
-    private final ExpiredRows oldRows;
     private final ObjectMapper json;
     private final Clock clock;
 
-    IdempotencyKeys(AgroalDataSource primary, ExpiredRows oldRows, ObjectMapper json, Clock clock) {
+    IdempotencyKeys(AgroalDataSource primary, ObjectMapper json, Clock clock) {
         this.primary = primary;
-        this.oldRows = oldRows;
         this.json = json;
         this.clock = clock;
     }
@@ -163,8 +157,7 @@ public class IdempotencyKeys {
         try {
             return switch (response.getEntity()) {
                 case null -> null;
-                // These are JSON already: that is what a resource means when it returns text or
-                // bytes.
+                // Text and bytes that a resource returns are JSON already.
                 case String text -> text;
                 case byte[] bytes -> new String(bytes, UTF_8);
                 case Object entity -> json.writeValueAsString(entity);
@@ -172,10 +165,5 @@ public class IdempotencyKeys {
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("Failed to write a response as JSON", e);
         }
-    }
-
-    @Scheduled(every = "10m", delayed = "5m")
-    void purge() throws SQLException {
-        oldRows.delete("idempotency_key", "created_at", KEPT);
     }
 }

@@ -29,7 +29,7 @@ public class ExpiredRows {
     private final AgroalDataSource primary;
     private final Clock clock;
 
-    ExpiredRows(AgroalDataSource primary, Clock clock) {
+    protected ExpiredRows(AgroalDataSource primary, Clock clock) {
         this.primary = primary;
         this.clock = clock;
     }

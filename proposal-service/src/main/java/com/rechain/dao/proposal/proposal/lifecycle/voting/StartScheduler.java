@@ -3,13 +3,13 @@ package com.rechain.dao.proposal.proposal.lifecycle.voting;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -17,13 +17,14 @@ import java.util.function.BooleanSupplier;
 @ApplicationScoped
 public class StartScheduler {
 
+    private final DueWork work;
     private final StartAnnouncer announcer;
     private final Clock clock;
     private final BooleanSupplier isDue;
     private volatile Duration lag = Duration.ZERO;
-    private volatile boolean stopping;
 
     StartScheduler(StartAnnouncer announcer, Clock clock, MeterRegistry metrics, DueWork work) {
+        this.work = work;
         isDue = work.watch("starts", ProposalRepository::anyDueStart);
         this.announcer = announcer;
         this.clock = clock;
@@ -33,32 +34,21 @@ public class StartScheduler {
                 scheduler -> scheduler.lag.toNanos() / 1e9);
     }
 
-    void stop(@Observes ShutdownEvent event) {
-        stopping = true;
-    }
-
     @Scheduled(
             identity = "announce opened votes",
             every = "${dao.proposal.scheduler.every:1s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
-        if (stopping || !isDue.getAsBoolean()) {
-            lag = Duration.ZERO;
-            return;
+        List<Duration> delays = new ArrayList<>(List.of(Duration.ZERO));
+        if (isDue.getAsBoolean()) {
+            work.drain(() -> announceSome(delays));
         }
-        announceAll();
+        lag = Collections.max(delays);
     }
 
-    private void announceAll() {
-        Duration worst = Duration.ZERO;
+    private boolean announceSome(List<Duration> delays) {
         List<Instant> opened = announcer.announceDue();
-        while (!opened.isEmpty()) {
-            for (Instant opensAt : opened) {
-                Duration late = Duration.between(opensAt, clock.instant());
-                worst = late.compareTo(worst) > 0 ? late : worst;
-            }
-            opened = announcer.announceDue();
-        }
-        lag = worst;
+        opened.forEach(opensAt -> delays.add(Duration.between(opensAt, clock.instant())));
+        return !opened.isEmpty();
     }
 }

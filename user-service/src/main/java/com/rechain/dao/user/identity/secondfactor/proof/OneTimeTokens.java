@@ -1,12 +1,10 @@
 package com.rechain.dao.user.identity.secondfactor.proof;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.storage.sql.ExpiredRows;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.password.HmacSha256;
 import com.rechain.dao.user.identity.token.TokenConfig;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -14,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,14 +37,12 @@ public class OneTimeTokens {
 
     private final HmacSha256 proofs;
     private final Primary primary;
-    private final ExpiredRows oldRows;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
-    OneTimeTokens(TokenConfig config, Primary primary, ExpiredRows oldRows, Clock clock) {
+    OneTimeTokens(TokenConfig config, Primary primary, Clock clock) {
         proofs = HmacSha256.withKey(KEY_PURPOSE + config.keyEncryptionKey());
         this.primary = primary;
-        this.oldRows = oldRows;
         this.clock = clock;
     }
 
@@ -94,12 +89,6 @@ public class OneTimeTokens {
                         .with(id(token), expiry(token))
                         .update(c))
                 == 1;
-    }
-
-    @Scheduled(every = "1h", delayed = "25m")
-    void purge() throws SQLException {
-        // A clock that is a little behind must not accept a token again.
-        oldRows.delete("used_token", "expires_at", VALID_FOR);
     }
 
     private static UUID id(byte[] token) {

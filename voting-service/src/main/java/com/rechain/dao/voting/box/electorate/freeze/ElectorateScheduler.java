@@ -19,6 +19,7 @@ import org.jboss.logging.Logger;
 public class ElectorateScheduler {
     private static final Logger LOG = Logger.getLogger(ElectorateScheduler.class);
 
+    private final DueWork work;
     private final AtomicBoolean running = new AtomicBoolean();
     private final ElectorateFreezer freezer;
     private final BooleanSupplier isDue;
@@ -26,6 +27,7 @@ public class ElectorateScheduler {
     private final Clock clock;
 
     ElectorateScheduler(ElectorateFreezer freezer, DueWork work, Clock clock) {
+        this.work = work;
         this.freezer = freezer;
 
         this.clock = clock;
@@ -39,7 +41,7 @@ public class ElectorateScheduler {
     @RunOnVirtualThread
     void tick() {
         if (!running.get() && isDue.getAsBoolean()) {
-            alone(this::freezeDue);
+            alone(() -> work.drain(freezer::freezeSome));
         }
     }
 
@@ -50,17 +52,11 @@ public class ElectorateScheduler {
         }
     }
 
-    private void freezeDue() {
-        while (freezer.freezeSome()) {
-            // Repeat until nothing is due.
-        }
-    }
-
     /** Does nothing while this instance freezes another electorate. A later tick finds the work. */
-    private void alone(Runnable work) {
+    private void alone(Runnable freeze) {
         if (running.compareAndSet(false, true)) {
             try {
-                work.run();
+                freeze.run();
             } catch (RuntimeException e) {
                 RetryLog.failedTo("freeze electorates", LOG, e);
             } finally {
