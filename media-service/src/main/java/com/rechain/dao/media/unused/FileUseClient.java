@@ -1,6 +1,7 @@
 package com.rechain.dao.media.unused;
 
 import com.rechain.dao.platform.domain.fileuse.FileUseRequest;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
 import com.rechain.dao.platform.domain.userservice.SpacesApi;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Collection;
@@ -19,16 +20,16 @@ public class FileUseClient {
     public static final int MAX_FILES = 500;
 
     private final SpacesApi users;
-    private final ProposalFilesApi proposals;
+    private final ProposalServiceApi proposals;
 
-    FileUseClient(@RestClient SpacesApi users, @RestClient ProposalFilesApi proposals) {
+    FileUseClient(@RestClient SpacesApi users, @RestClient ProposalServiceApi proposals) {
         this.users = users;
         this.proposals = proposals;
     }
 
     /**
-     * Those of {@code hashes} that are in use. Throws if one of the services gives no clear answer,
-     * so that a missing answer never looks like "not in use".
+     * Filters {@code hashes} to the files that are in use. Throws if one of the services gives no
+     * clear answer, so that a missing answer never looks like "not in use".
      */
     public Set<String> of(Collection<String> hashes) {
         FileUseRequest request = new FileUseRequest(List.copyOf(hashes));

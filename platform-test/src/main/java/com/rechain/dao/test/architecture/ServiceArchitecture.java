@@ -26,6 +26,7 @@ public final class ServiceArchitecture {
     private static final String CONFIG = "org.eclipse.microprofile.config.inject.ConfigProperty";
     private static final String REPOSITORY =
             "io.quarkus.hibernate.orm.panache.PanacheRepositoryBase";
+    private static final Set<Object> SHARED_CLIENTS = Set.of("user-service", "proposal-service");
     private static final Set<String> CLOCK_READERS =
             Set.of("now", "currentTimeMillis", "systemUTC", "systemDefaultZone");
 
@@ -166,18 +167,18 @@ public final class ServiceArchitecture {
                     .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule USER_SERVICE_HAS_ONE_CLIENT =
+    static final ArchRule SHARED_CLIENTS_EXIST_ONCE =
             noClasses()
                     .that()
-                    .resideOutsideOfPackage("..platform.domain.userservice..")
+                    .resideOutsideOfPackage("..platform.domain..")
                     .should()
                     .beAnnotatedWith(
                             describe(
-                                    "as a client of user-service",
+                                    "as a client of user- or proposal-service",
                                     annotation ->
                                             annotation
                                                     .get("configKey")
-                                                    .filter("user-service"::equals)
+                                                    .filter(SHARED_CLIENTS::contains)
                                                     .isPresent()))
                     .because("all services use the client in platform/service")
                     .allowEmptyShould(true);

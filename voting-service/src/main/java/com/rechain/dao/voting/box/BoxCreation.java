@@ -1,11 +1,11 @@
 package com.rechain.dao.voting.box;
 
+import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
-import com.rechain.dao.voting.box.proposal.ProposalPublished;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,5 @@
 package com.rechain.dao.notification.facts.backfill;
 
-import com.rechain.dao.notification.facts.client.ProposalServiceApi;
-import com.rechain.dao.notification.facts.client.ProposalServiceApi.VoteResponse;
 import com.rechain.dao.notification.facts.copy.EarlierProposal;
 import com.rechain.dao.notification.facts.copy.Installation;
 import com.rechain.dao.notification.facts.copy.Installation.VotesRead;
@@ -9,6 +7,8 @@ import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.ReminderTime;
 import com.rechain.dao.notification.facts.copy.VotePhase;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.VoteResponse;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;

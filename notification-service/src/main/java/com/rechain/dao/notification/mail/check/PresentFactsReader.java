@@ -1,7 +1,5 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.facts.client.DiscussionApi;
-import com.rechain.dao.notification.facts.client.DiscussionApi.CommentState;
 import com.rechain.dao.notification.facts.client.VotingServiceApi;
 import com.rechain.dao.notification.facts.copy.Delegations;
 import com.rechain.dao.notification.facts.copy.Delegations.Edge;
@@ -14,6 +12,8 @@ import com.rechain.dao.notification.news.feed.Variant;
 import com.rechain.dao.notification.news.preference.ChosenPreferences;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.news.preference.Preferences;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.CommentState;
 import com.rechain.dao.platform.domain.userservice.AccountInSpace;
 import com.rechain.dao.platform.domain.userservice.AccountStanding;
 import com.rechain.dao.platform.domain.userservice.BulkCalls;
@@ -37,7 +37,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 public class PresentFactsReader {
     private final PeopleApi users;
     private final VotingServiceApi votes;
-    private final DiscussionApi discussions;
+    private final ProposalServiceApi discussions;
     private final InvitationCheck invitations;
     private final Preferences preferences;
     private final Delegations delegations;
@@ -47,7 +47,7 @@ public class PresentFactsReader {
     PresentFactsReader(
             @RestClient PeopleApi users,
             @RestClient VotingServiceApi votes,
-            @RestClient DiscussionApi discussions,
+            @RestClient ProposalServiceApi discussions,
             InvitationCheck invitations,
             Preferences preferences,
             Delegations delegations,

@@ -2,13 +2,13 @@ package com.rechain.dao.notification.mail.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.notification.facts.client.DiscussionApi.CommentState;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.VotePhase;
 import com.rechain.dao.notification.news.feed.Notification;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.feed.Variant;
 import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.CommentState;
 import com.rechain.dao.platform.domain.userservice.AccountInSpace;
 import com.rechain.dao.platform.domain.userservice.AccountStanding;
 import com.rechain.dao.platform.domain.userservice.Contact;

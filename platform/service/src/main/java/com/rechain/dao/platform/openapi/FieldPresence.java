@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.openapi;
 
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import java.util.Collection;
@@ -33,9 +34,12 @@ final class FieldPresence {
     private static final DotName INCLUDE =
             DotName.createSimple("com.fasterxml.jackson.annotation.JsonInclude");
 
-    // Their records mirror responses of user-service, and must not be taken for the originals.
+    // Their records mirror responses of other services, and must not be taken for the originals.
     private static final Set<String> CLIENT_PACKAGES =
-            Set.of(SpaceRole.class.getPackageName(), UserServiceClient.class.getPackageName());
+            Set.of(
+                    SpaceRole.class.getPackageName(),
+                    UserServiceClient.class.getPackageName(),
+                    ProposalServiceApi.class.getPackageName());
 
     private final List<ClassInfo> records;
 

@@ -1,63 +1,46 @@
 package com.rechain.dao.user.spaces.ballotlink;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.rechain.dao.platform.http.internal.InternalSecretHeaders;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.VoteResponse;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.request.HttpCalls;
-import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import jakarta.ws.rs.ProcessingException;
+import jakarta.ws.rs.WebApplicationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.faulttolerance.Retry;
+import org.eclipse.microprofile.faulttolerance.Timeout;
+import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 
 /** Asks proposal-service about votes. */
 @ApplicationScoped
 public class VoteClient {
     private static final Logger LOG = Logger.getLogger(VoteClient.class);
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(TIMEOUT)
-                    .build();
-    private final String votes;
-    private final InternalSecretHeaders headers;
-    private final ObjectMapper json;
+    private final ProposalServiceApi proposals;
 
-    VoteClient(
-            @ConfigProperty(name = "dao.proposal-service.url") String url,
-            InternalSecretHeaders headers,
-            ObjectMapper json) {
-        this.votes = url.replaceAll("/+$", "") + "/internal/v1/votes";
-        this.headers = headers;
-        this.json = json;
-    }
-
-    @PreDestroy
-    void close() {
-        http.shutdownNow();
+    VoteClient(@RestClient ProposalServiceApi proposals) {
+        this.proposals = proposals;
     }
 
     /**
-     * When a vote ends.
+     * The end of a vote.
      *
      * @param isFinal whether it was concluded or canceled; if not, the end is the planned one
      */
-    record VoteEnd(Instant at, boolean isFinal) {}
+    record VoteEnd(Instant at, boolean isFinal) {
+        static VoteEnd of(VoteResponse vote) {
+            Instant ended = vote.canceledAt() == null ? vote.concludedAt() : vote.canceledAt();
+            return ended == null ? new VoteEnd(vote.endsAt(), false) : new VoteEnd(ended, true);
+        }
+    }
 
     /**
      * The end of the vote; empty if it is unknown.
@@ -65,13 +48,8 @@ public class VoteClient {
      * @throws ProblemException {@code unavailable} if proposal-service does not answer
      */
     Optional<VoteEnd> end(UUID proposalId) {
-        JsonNode vote = ask("?id=" + proposalId).path("votes").path(0);
-        return Stream.of("canceledAt", "concludedAt", "endsAt")
-                .filter(vote::hasNonNull)
-                .findFirst()
-                .map(field ->
-                        new VoteEnd(
-                                Instant.parse(vote.path(field).asText()), !field.equals("endsAt")));
+        return first(() -> proposals.votes(List.of(proposalId.toString())).votes())
+                .map(VoteEnd::of);
     }
 
     /**
@@ -81,35 +59,23 @@ public class VoteClient {
      * @throws ProblemException {@code unavailable} if proposal-service does not answer
      */
     public Optional<Long> waitingWithAmounts(UUID spaceId) {
-        JsonNode number = ask("/waiting-with-amounts?spaceId=" + spaceId).path("numbers").path(0);
-        return number.isNumber() ? Optional.of(number.longValue()) : Optional.empty();
+        return first(() -> proposals.waitingWithAmounts(spaceId).numbers());
     }
 
-    private JsonNode ask(String question) {
+    private <T> Optional<T> first(Supplier<List<T>> request) {
         try {
-            return read(question);
-        } catch (IOException e) {
-            LOG.warnf(
-                    "Failed to ask proposal-service for votes%s; the request is answered with 503: %s",
-                    question, e.toString());
-            throw unavailable();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+            return send(request).stream().findFirst();
+        } catch (ProcessingException | WebApplicationException | TimeoutException e) {
+            LOG.warnf("Failed to ask proposal-service for votes; answering with 503: %s", e);
             throw unavailable();
         }
     }
 
-    private JsonNode read(String question) throws IOException, InterruptedException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(votes + question)).timeout(TIMEOUT);
-        headers.update(new MultivaluedHashMap<>(), new MultivaluedHashMap<>())
-                .forEach((name, values) -> values.forEach(value -> request.header(name, value)));
-        HttpResponse<byte[]> response =
-                HttpCalls.send(http, request.build(), BodyHandlers.ofByteArray(), TIMEOUT);
-        if (response.statusCode() != 200) {
-            throw new IOException("status " + response.statusCode());
-        }
-        return json.readTree(response.body());
+    /** Retries, because several pooled connections may be stale. Not private, to be intercepted. */
+    @Timeout(3_000)
+    @Retry(maxRetries = 4, jitter = 0, maxDuration = 3_000, retryOn = ProcessingException.class)
+    <T> T send(Supplier<T> request) {
+        return request.get();
     }
 
     private static ProblemException unavailable() {

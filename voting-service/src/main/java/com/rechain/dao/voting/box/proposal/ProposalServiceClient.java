@@ -1,5 +1,7 @@
 package com.rechain.dao.voting.box.proposal;
 
+import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.ProcessingException;

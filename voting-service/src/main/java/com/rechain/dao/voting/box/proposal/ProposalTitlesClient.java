@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.box.proposal;
 
+import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,9 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
  */
 @ApplicationScoped
 public class ProposalTitlesClient {
-    private final ProposalTitlesApi proposals;
+    private final ProposalServiceApi proposals;
 
-    ProposalTitlesClient(@RestClient ProposalTitlesApi proposals) {
+    ProposalTitlesClient(@RestClient ProposalServiceApi proposals) {
         this.proposals = proposals;
     }
 

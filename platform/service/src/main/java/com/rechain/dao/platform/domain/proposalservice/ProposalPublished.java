@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.box.proposal;
+package com.rechain.dao.platform.domain.proposalservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The part of proposal.published.v1 that a box needs. */
+/** The part of proposal.published.v1 that a ballot box needs. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProposalPublished(
         UUID proposalId,
