@@ -19,7 +19,7 @@ final class AccountConcurrencyLimit {
     static final int FLOOD = 50;
     static final int MOST_WAITING = 200;
 
-    /** In a flood, the pause is so many times as long as the request before it. */
+    /** In a flood, the pause after a request is its duration times this factor. */
     private static final int PAUSE = 9;
 
     private static final long LONGEST_PAUSE = Duration.ofMillis(250).toNanos();
@@ -27,7 +27,7 @@ final class AccountConcurrencyLimit {
     private final Map<UUID, Line> lines = new ConcurrentHashMap<>();
     private final long factor;
 
-    /** Changed only inside {@code compute}. */
+    /** The requests of one account. Changed only inside {@code compute}. */
     private static final class Line {
         private final Queue<Runnable> waiting = new ArrayDeque<>(0);
         private volatile int running;
@@ -46,7 +46,7 @@ final class AccountConcurrencyLimit {
         return MOST_WAITING * factor;
     }
 
-    /** Whether so many requests of the account wait that no other may. */
+    /** Whether the account's queue is full. */
     boolean isFull(UUID account) {
         Line line = lines.get(account);
         return line != null && line.length >= mostWaiting();
@@ -99,7 +99,9 @@ final class AccountConcurrencyLimit {
         return lines.values().stream().mapToInt(line -> line.length).sum();
     }
 
-    /** The nanoseconds between the end of a request that took so long and its {@link #leave}. */
+    /**
+     * The nanoseconds between the end of a request that lasted {@code took} and its {@link #leave}.
+     */
     long pause(UUID account, long took) {
         Line line = lines.get(account);
         return line != null && line.flooding ? Math.min(PAUSE * took, LONGEST_PAUSE) : 0;

@@ -53,7 +53,7 @@ public class CacheAdminRoutes {
     /** The caches of one process. */
     record Listing(String service, List<CacheStatistics> caches) {}
 
-    /** What was purged: everything, a tag or a key. */
+    /** The scope of a purge: everything, a tag or a key. */
     record Purged(String cache, String what) {}
 
     /** Confirms that loading has begun. */

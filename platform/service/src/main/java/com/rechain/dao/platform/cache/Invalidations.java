@@ -22,7 +22,7 @@ public class Invalidations {
     }
 
     /**
-     * Invalidates them once the current transaction has committed and returned its connection.
+     * Invalidates the tags once the current transaction has committed and returned its connection.
      *
      * @throws IllegalStateException if there is no transaction
      */

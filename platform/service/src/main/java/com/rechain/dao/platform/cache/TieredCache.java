@@ -108,7 +108,7 @@ public final class TieredCache<K, V> {
     }
 
     /**
-     * The values of several keys, in their order. Those that this process lacks are loaded
+     * The values of several keys, in their order. Values that this process lacks are loaded
      * together, once for all callers that lack the same, and not shared through Redis.
      *
      * @param isUsable whether an entry is good enough for this reader
@@ -187,7 +187,10 @@ public final class TieredCache<K, V> {
         return spec;
     }
 
-    /** What operators see of this cache. {@code everywhere} are the hot keys of all instances. */
+    /**
+     * The statistics of this cache for operators. {@code everywhere} are the hot keys of all
+     * instances.
+     */
     CacheStatistics figures(List<CacheStatistics.HotKey> everywhere) {
         return new CacheStatistics(
                 spec.name(),

@@ -11,10 +11,10 @@ public final class Caching {
     public static final String FOR_EVERYONE =
             "public, max-age=1, stale-while-revalidate=30, stale-if-error=300";
 
-    /** Only the caller may cache it, and must revalidate it before each use. */
+    /** Only the caller may cache the response, and must revalidate it before each use. */
     public static final String FOR_THE_CALLER = "private, no-cache";
 
-    /** It must not be cached. */
+    /** The response must not be cached. */
     public static final String NO_STORE = "private, no-store";
 
     private Caching() {}

@@ -23,10 +23,10 @@ import java.util.Set;
 public class RequestFilter {
     private static final int FIRST = 1000;
 
-    /** Where Quarkus stores the path template that matched, for its own metrics. */
+    /** The key under which Quarkus stores the path template that matched, for its own metrics. */
     private static final String TEMPLATE = "UrlPathTemplate";
 
-    /** What other processes ask for all the time, also if nobody uses the platform. */
+    /** The paths that other processes poll, even on an idle platform. */
     private static final Set<String> POLLED =
             Set.of("/internal/v1/sessions/ended", "/.well-known/jwks.json");
 

@@ -1,7 +1,7 @@
 /**
- * What all services do with HTTP requests and responses: request ids, trace context, cache headers,
- * and a shutdown that waits for running requests. The packages below check requests and report
- * errors.
+ * The common handling of HTTP requests and responses: request ids, trace context, cache headers,
+ * and a shutdown that waits for running requests. The packages below identify callers, check
+ * requests, report errors, and write pages and exports.
  */
 @NullMarked
 package com.rechain.dao.platform.http;

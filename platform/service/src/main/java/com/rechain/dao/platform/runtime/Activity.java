@@ -3,12 +3,12 @@ package com.rechain.dao.platform.runtime;
 import jakarta.inject.Singleton;
 
 /**
- * Tells whether anybody uses this instance. One that has had no request and no event for a while is
+ * Tells whether this instance is in use. One that has had no request and no event for a while is
  * quiet: it looks for work less often, until the next one comes.
  */
 @Singleton
 public class Activity {
-    /** A quiet instance does once in so many seconds what a busy one does each second. */
+    /** The polling interval of a quiet instance; a busy one polls each second. */
     public static final int QUIET_SECONDS = 4;
 
     private final long quietAfter;
@@ -18,7 +18,7 @@ public class Activity {
         quietAfter = config.quietAfter().toNanos();
     }
 
-    /** Notes that somebody uses this instance now. */
+    /** Notes a request or an event. */
     public void note() {
         noteAt(System.nanoTime());
     }

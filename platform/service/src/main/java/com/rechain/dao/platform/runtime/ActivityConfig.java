@@ -4,7 +4,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** When an instance counts as unused. */
+/** The time after which an instance counts as unused. */
 @ConfigMapping(prefix = "dao.activity")
 public interface ActivityConfig {
     /**

@@ -72,7 +72,10 @@ public class MemoryFirst {
         return onThread(read);
     }
 
-    /** Returns false if that fails. The read then fails in the usual way, on its thread. */
+    /**
+     * Returns false if the caller cannot be identified at once. The read then fails in the usual
+     * way, on its thread.
+     */
     private boolean identifyCaller() {
         CompletableFuture<SecurityIdentity> caller =
                 identity.getDeferredIdentity().subscribeAsCompletionStage();

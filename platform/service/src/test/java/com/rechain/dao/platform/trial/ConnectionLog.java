@@ -11,7 +11,7 @@ import java.util.List;
 public class ConnectionLog implements AgroalPoolInterceptor {
     private final ThreadLocal<List<String>> moves = new ThreadLocal<>();
 
-    /** What this thread takes and returns while {@code work} runs, in order. */
+    /** The connections that this thread takes and returns while {@code work} runs, in order. */
     public List<String> during(Runnable work) {
         List<String> seen = new ArrayList<>();
         moves.set(seen);

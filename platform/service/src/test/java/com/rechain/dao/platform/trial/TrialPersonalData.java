@@ -26,7 +26,7 @@ public class TrialPersonalData implements PersonalData, PersonalDataRemoval {
 
     private final List<String> events = new CopyOnWriteArrayList<>();
 
-    /** What was removed, as {@code removed} or {@code ended} with the id of the person. */
+    /** The removals, as {@code removed} or {@code ended} with the id of the person. */
     public List<String> events() {
         return List.copyOf(events);
     }

@@ -4,7 +4,7 @@ import java.util.Set;
 
 /** Applies events of certain types. The effect commits together with the inbox row of the event. */
 public interface EventHandler {
-    /** The event types that it applies, with their major version. */
+    /** The event types that this handler applies, with their major version. */
     Set<String> types();
 
     /**

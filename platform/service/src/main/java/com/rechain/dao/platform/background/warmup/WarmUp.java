@@ -38,7 +38,7 @@ public class WarmUp implements HealthCheck {
     private final WarmUpConfig config;
     private final HttpServer server;
     private final CacheWarmer caches;
-    private final List<WarmUpWrite> rehearsals;
+    private final List<WarmUpWrite> writes;
     private final MeterRegistry meters;
     private volatile boolean over;
 
@@ -46,12 +46,12 @@ public class WarmUp implements HealthCheck {
             WarmUpConfig config,
             HttpServer server,
             CacheWarmer caches,
-            @All List<WarmUpWrite> rehearsals,
+            @All List<WarmUpWrite> writes,
             MeterRegistry meters) {
         this.config = config;
         this.server = server;
         this.caches = caches;
-        this.rehearsals = rehearsals;
+        this.writes = writes;
         this.meters = meters;
     }
 
@@ -70,8 +70,8 @@ public class WarmUp implements HealthCheck {
 
     private void run() {
         try {
-            Duration forWrites = rehearsals.isEmpty() ? Duration.ZERO : config.time().dividedBy(2);
-            rehearse(forWrites);
+            Duration forWrites = writes.isEmpty() ? Duration.ZERO : config.time().dividedBy(2);
+            performWrites(forWrites);
             List<String> paths = paths();
             if (!paths.isEmpty()) {
                 WarmUpRequests requests =
@@ -89,39 +89,39 @@ public class WarmUp implements HealthCheck {
         }
     }
 
-    /** Performs the rehearsals in turn for {@code time}, and each of them at least once. */
-    private void rehearse(Duration time) throws InterruptedException {
+    /** Performs the writes in turn for {@code time}, and each of them at least once. */
+    private void performWrites(Duration time) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         do {
-            for (WarmUpWrite rehearsal : rehearsals) {
-                if (!isPerformed(rehearsal)) {
+            for (WarmUpWrite write : writes) {
+                if (!isPerformed(write)) {
                     TimeUnit.NANOSECONDS.sleep(AFTER_FAILURE.toNanos());
                 }
             }
         } while (System.nanoTime() < end);
     }
 
-    private static boolean isPerformed(WarmUpWrite rehearsal) {
+    private static boolean isPerformed(WarmUpWrite write) {
         try {
             QuarkusTransaction.requiringNew()
                     .run(() -> {
-                        rehearsal.perform();
-                        throw new TakenBack();
+                        write.perform();
+                        throw new Rollback();
                     });
             return false;
-        } catch (TakenBack _) {
+        } catch (Rollback _) {
             return true;
         } catch (RuntimeException e) {
-            LOG.debugf(e, "Failed to perform %s as a warm-up; continuing", rehearsal);
+            LOG.debugf(e, "Failed to perform %s as a warm-up; continuing", write);
             return false;
         }
     }
 
-    /** Thrown at the end of a rehearsal to roll back its transaction. */
-    private static final class TakenBack extends RuntimeException {
+    /** Thrown at the end of a write to roll back its transaction. */
+    private static final class Rollback extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        TakenBack() {
+        Rollback() {
             super(null, null, false, false);
         }
     }

@@ -73,7 +73,7 @@ public final class WebhookClient implements AutoCloseable {
                     .compose(request -> {
                         webhook.headers().forEach(request::putHeader);
                         sign(request.headers(), webhook);
-                        // Here, on the event loop: the calling thread may be too late for the body.
+                        // Reads on the event loop: the calling thread may be too late for the body.
                         return request.send(Buffer.buffer(webhook.body()))
                                 .compose(WebhookClient::result);
                     })

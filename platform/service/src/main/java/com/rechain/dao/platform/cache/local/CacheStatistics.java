@@ -31,7 +31,7 @@ public record CacheStatistics(
         }
     }
 
-    /** What this process holds in memory. */
+    /** The size of the cache in this process. */
     public record Size(long entries, long bytes, long evictions) {}
 
     /**

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * seen.
  */
 public final class LocalTier<K, V> {
-    // For the entry itself, its key and its place in the maps.
+    // The bytes for the entry itself, its key and its nodes in the maps.
     private static final int OVERHEAD = 256;
 
     private final CacheSpec<K, V> spec;

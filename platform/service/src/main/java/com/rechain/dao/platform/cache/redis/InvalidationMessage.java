@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 public record InvalidationMessage(long version, String tag) {
     private static final Pattern VERSION = Pattern.compile("\\d{1,18}");
 
-    /** What {@link #read} reads. */
+    /** The message as text, which {@link #read} parses. */
     public String write() {
         return version + " " + tag;
     }

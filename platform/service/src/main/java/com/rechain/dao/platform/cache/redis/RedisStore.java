@@ -79,7 +79,7 @@ public class RedisStore {
         this.redis = redis;
     }
 
-    /** What Redis has for a key. */
+    /** The result of looking up a key in Redis. */
     public sealed interface Found {
         /** An entry; {@code value} is empty if there is nothing under the key. */
         record Held(long version, Optional<byte[]> value) implements Found {}

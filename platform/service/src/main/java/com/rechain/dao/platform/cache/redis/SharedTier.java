@@ -97,7 +97,7 @@ public final class SharedTier<K, V> {
     }
 
     /**
-     * The stamp of the first tag is read together with the entry. Those of the other tags are
+     * The stamp of the first tag is read together with the entry. The stamps of the other tags are
      * mostly known in this process.
      */
     private long stampOfAllBut(String firstTag, List<String> tags) {

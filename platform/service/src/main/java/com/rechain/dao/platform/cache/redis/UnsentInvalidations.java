@@ -43,7 +43,7 @@ final class UnsentInvalidations {
         latest.asMap().values().forEach(this::add);
     }
 
-    /** Sends them with {@code sender}, until one fails. */
+    /** Sends the invalidations with {@code sender}, until one fails. */
     void sendAll(Predicate<InvalidationCommand> sender) {
         for (Map.Entry<String, InvalidationCommand> entry : byTag.entrySet()) {
             if (!sender.test(entry.getValue())) {

@@ -16,7 +16,7 @@ final class Compression {
     /** Smaller responses are not compressed. */
     static final int LEAST_BYTES = 1_024;
 
-    // Ten times as fast as the highest quality, for a tenth more bytes.
+    // This quality is ten times as fast as the highest quality, for a tenth more bytes.
     private static final int BROTLI_QUALITY = 5;
     private static final byte[] NONE = {};
 
@@ -58,7 +58,8 @@ final class Compression {
     }
 
     /**
-     * With the highest compression level, because each response is compressed once and sent often.
+     * Gzip at the highest compression level, because each response is compressed once and sent
+     * often.
      */
     private static final class Gzip extends GZIPOutputStream {
         Gzip(ByteArrayOutputStream out) throws IOException {

@@ -40,7 +40,7 @@ public enum Encoding {
         return etag;
     }
 
-    /** Whether a caller that sent this {@code Accept-Encoding} accepts it. */
+    /** Whether a caller that sent this {@code Accept-Encoding} accepts this encoding. */
     boolean isAccepted(@Nullable String acceptEncoding) {
         if (acceptEncoding == null || this == IDENTITY) {
             return this == IDENTITY;

@@ -13,7 +13,7 @@ public record EntityTag(long version) {
 
     /** Whether an {@code If-Match} header allows a change of this version. */
     public boolean isNamedBy(String ifMatch) {
-        // A client that read it compressed has the tag of the compressed representation.
+        // A client that read the resource compressed has the tag of the compressed representation.
         return ifMatch.strip().equals("*")
                 || Arrays.stream(ifMatch.split(",", -1))
                         .anyMatch(tag -> Encoding.untagged(tag.strip()).equals(header()));

@@ -28,8 +28,8 @@ public record PreparedResponse(
     public static final UUID EVERYWHERE = new UUID(0, 0);
 
     /**
-     * For responses that do not depend on the time. Far in the future, but still a value that a
-     * column can store.
+     * The expiry of responses that do not depend on the time. Far in the future, but still a value
+     * that a column can store.
      */
     public static final Instant FOREVER = Instant.parse("9000-01-01T00:00:00Z");
 

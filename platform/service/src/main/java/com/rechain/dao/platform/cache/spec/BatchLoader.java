@@ -11,7 +11,7 @@ public interface BatchLoader<K, V> {
     /** The values that exist. They must include every commit up to {@code required}. */
     Versioned<Map<K, V>> load(List<K> keys, long required);
 
-    /** The same for one key. */
+    /** This loader as a loader of single keys. */
     default Loader<K, V> single() {
         return (key, required) -> {
             Versioned<Map<K, V>> loaded = load(List.of(key), required);

@@ -46,12 +46,12 @@ public record CacheSpec<K, V>(
         boolean keptUnderLease,
         int warmed) {
 
-    /** What the keys mean, and how they are written and parsed. */
+    /** The meaning of the keys, and how they are written and parsed. */
     public record Keys<K>(String meaning, Function<K, String> text, Function<String, K> parse) {}
 
     /**
-     * What the values mean. With a codec, all instances share them through Redis. Without one, each
-     * process has its own, each of the size that {@code bytes} gives.
+     * The meaning of the values. With a codec, all instances share them through Redis. Without one,
+     * each process has its own, each of the size that {@code bytes} gives.
      */
     public record Values<V>(String meaning, Optional<Codec<V>> codec, ToIntFunction<V> bytes) {}
 

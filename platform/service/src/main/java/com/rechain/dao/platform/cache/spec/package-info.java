@@ -1,4 +1,4 @@
-/** What a service declares for each cache: its keys, values, lifetimes, tags and loader. */
+/** The declaration of a cache: its keys, values, lifetimes, tags and loader. */
 @NullMarked
 package com.rechain.dao.platform.cache.spec;
 

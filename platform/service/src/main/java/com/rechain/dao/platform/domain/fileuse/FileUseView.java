@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Those of the requested files that are in use.
+ * The requested files that are in use.
  *
  * @param used the hashes of their keys
  */

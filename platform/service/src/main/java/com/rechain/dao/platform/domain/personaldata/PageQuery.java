@@ -23,7 +23,7 @@ public interface PageQuery<T> {
     /**
      * Reads rows that are sorted by id.
      *
-     * @param sql has two parameters: whose rows these are, and the id after which a page begins
+     * @param sql has two parameters: the owner of the rows, and the id after which a page begins
      */
     static <T> PageQuery<T> byId(
             String sql, UUID ownerId, Function<T, UUID> id, SqlFunction<ResultSet, T> reader) {

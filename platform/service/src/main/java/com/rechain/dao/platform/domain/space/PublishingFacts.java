@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What decides whether a user may publish a proposal, as user-service knows it.
+ * The facts that decide whether a user may publish a proposal, as user-service knows them.
  *
  * @param role null if the user is not a member
  * @param weight the own weight in decimal digits; null if the settings require none
@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param closedReason why operators of the platform have closed the space; null if it is open
  * @param mostOpenProposals how many proposals of the space can be undecided at the same time; null
  *     means any number
- * @param leastTotalWeight what all members weigh at least; null unless the vote is secret
+ * @param leastTotalWeight a lower bound of the weight of all members; null unless the vote is
+ *     secret
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PublishingFacts(
@@ -38,7 +39,7 @@ public record PublishingFacts(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record RefusedChange(int index, String why) {}
 
-    /** How the weight and the amounts in the settings are read. */
+    /** The scale of the weight and of the amounts in the settings. */
     public WeightScale scale() {
         return new WeightScale(weightDecimals == null ? 0 : weightDecimals, weightUnit);
     }

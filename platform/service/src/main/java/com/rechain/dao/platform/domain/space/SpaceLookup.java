@@ -33,7 +33,7 @@ public sealed interface SpaceLookup {
             return closedReason != null;
         }
 
-        /** How the weights of the space are read. */
+        /** The scale of the space's weights. */
         public WeightScale scale() {
             return new WeightScale(Objects.requireNonNullElse(weightDecimals, 0), weightUnit);
         }

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member may do in a space. Do not reorder the constants: the hash of a space's settings
+ * The role of a member in a space. Do not reorder the constants: the hash of a space's settings
  * lists roles in this order.
  */
 @Schema(name = SpaceRole.SCHEMA)
@@ -25,7 +25,7 @@ public enum SpaceRole {
     /** May stop actions that a proposal has decided. Only owners appoint guardians. */
     GUARDIAN(1);
 
-    /** The name of its schema in OpenAPI. */
+    /** The name of this enum's schema in OpenAPI. */
     public static final String SCHEMA = "Role";
 
     private static final Set<SpaceRole> GIVEN_BY_ADMINS = EnumSet.of(MODERATOR, AUTHOR, MEMBER);

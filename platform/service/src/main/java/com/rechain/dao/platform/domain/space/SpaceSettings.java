@@ -23,7 +23,7 @@ public record SpaceSettings(long version, String sha256, Content settings) {
             @Nullable JsonNode defaultRules) {}
 
     /**
-     * Who may publish proposals, and how many.
+     * The conditions and limits for publishing proposals.
      *
      * @param actionsRole the lowest role that may publish a proposal with actions; null means OWNER
      * @param threshold the own weight that an author needs immediately before publishing, in

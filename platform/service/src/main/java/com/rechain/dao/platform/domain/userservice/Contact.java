@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to reach a person.
+ * The mail address, language and time zone of a person.
  *
  * @param address null if the account has no confirmed address
  * @param locale the language, such as {@code de} or {@code pt-BR}

@@ -36,19 +36,19 @@ public interface PeopleApi {
     @Path("/internal/v1/memberships")
     List<JoinedSpace> memberships(@QueryParam("userId") UUID userId);
 
-    /** How to reach these people. Accounts that are not active are left out. */
+    /** The contact details of these people. Accounts that are not active are left out. */
     @POST
     @Path("/internal/v1/contacts")
     @Consumes(MediaType.APPLICATION_JSON)
     ContactsResponse contacts(IdsRequest request);
 
-    /** The links of mails. Those that do not exist are left out. */
+    /** The links of mails. Unknown links are left out. */
     @POST
     @Path("/internal/v1/links")
     @Consumes(MediaType.APPLICATION_JSON)
     LinksResponse links(IdsRequest request);
 
-    /** What accounts are to spaces at this moment. */
+    /** The present relations of accounts to spaces. */
     @POST
     @Path("/internal/v1/standings")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -115,7 +115,7 @@ public interface PeopleApi {
     /** Up to 1,000 people who are asked for. */
     record StandingsRequest(List<AccountInSpace> people) {}
 
-    /** The standing of each of them. */
+    /** The standing of each requested account. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record StandingsResponse(List<AccountStanding> standings) {}
 

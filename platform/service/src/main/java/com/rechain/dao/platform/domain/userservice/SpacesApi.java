@@ -46,7 +46,7 @@ public interface SpacesApi {
     @Path("/v1/operators/{userId}")
     OperatorResponse operator(@PathParam("userId") UUID userId);
 
-    /** What decides whether a user may publish a proposal in the space. */
+    /** The facts that decide whether a user may publish a proposal in the space. */
     @POST
     @Path("/v1/spaces/{spaceId}/publishing")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -64,7 +64,7 @@ public interface SpacesApi {
             @PathParam("executionId") UUID executionId,
             ExecutionOrder order);
 
-    /** Which of some files are pictures of spaces or people. */
+    /** Filters the files to the pictures of spaces or people. */
     @POST
     @Path("/file-references")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -102,7 +102,7 @@ public interface SpacesApi {
             JsonNode action,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int weightDecimals) {}
 
-    /** What was done, as a short text for people. */
+    /** The effect of an action, as a short text for people. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ExecutionResponse(String result) {}
 }

@@ -117,7 +117,9 @@ public class UserServiceClient {
         }
     }
 
-    /** What decides whether the user may publish a proposal with these changes of settings. */
+    /**
+     * The facts that decide whether the user may publish a proposal with these changes of settings.
+     */
     @Bulkhead(MAX_CALLS)
     @Fallback(fallbackMethod = "unknownFacts")
     public Optional<PublishingFacts> publishing(

@@ -37,7 +37,7 @@ public record WeightScale(int decimals, @Nullable String unit) {
         return amount(new BigDecimal(weight));
     }
 
-    /** The same for a score, which can have a fraction of the smallest unit. */
+    /** The amount of a score, which can have a fraction of the smallest unit. */
     public BigDecimal amount(BigDecimal weight) {
         if (decimals == 0) {
             return weight;

@@ -14,7 +14,7 @@ import java.util.UUID;
 public record Caller(
         UUID userId, String handle, UUID sessionId, Instant expiresAt, AccessScope scope)
         implements Principal {
-    /** A person. */
+    /** Creates a caller who is a person, not a program. */
     public Caller(UUID userId, String handle, UUID sessionId, Instant expiresAt) {
         this(userId, handle, sessionId, expiresAt, AccessScope.ALL);
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * that we did not write is answered with {@code malformed-request}, never with a wrong page.
  */
 public final class Cursor {
-    // Keys are ids, numbers and names without control characters, so none contains this.
+    // Keys are ids, numbers and names without control characters, so none contains this separator.
     private static final String SEPARATOR = "\u001f";
     private static final int MAX_LENGTH = 2048;
     // The latest value of a DATETIME. The database refuses to compare with anything later.

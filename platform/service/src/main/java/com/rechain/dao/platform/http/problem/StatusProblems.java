@@ -20,7 +20,7 @@ final class StatusProblems {
     static Optional<Response> answer(WebApplicationException e) {
         Response own = e.getResponse();
         if (RemoteFailure.isCauseOf(e)) {
-            // What another service answered to us is not our response to the caller.
+            // The response of another service is not our response to the caller.
             return Optional.empty();
         }
         if (own.getStatus() < 400 || PROBLEM.equals(own.getMediaType())) {

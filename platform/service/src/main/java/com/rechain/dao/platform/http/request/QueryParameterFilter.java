@@ -35,7 +35,7 @@ public class QueryParameterFilter {
     private static final String PUBLIC_API = "/api/";
 
     /**
-     * Parameters that may be in shared links. Those with an underscore are used to bypass caches.
+     * Parameters that may be in shared links. Names with an underscore are used to bypass caches.
      */
     private static final Pattern IGNORED = Pattern.compile("_.*|utm_.+|[a-z]+clid");
 

@@ -11,7 +11,7 @@ public final class RetryLog {
      * Logs a warning if a database or another service was unavailable, else an error with its
      * stack.
      *
-     * @param task what has failed, as in "Failed to look for due mails"
+     * @param task the failed task, as in "Failed to look for due mails"
      */
     public static void failedTo(String task, Logger log, Throwable failure) {
         if (isOutage(failure)) {

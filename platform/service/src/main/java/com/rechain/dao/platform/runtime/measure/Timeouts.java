@@ -20,7 +20,7 @@ public class Timeouts {
     // The message of the connection pool; its exceptions have neither a state nor a code.
     private static final String NO_CONNECTION_IN_TIME = "cquisition timeout";
 
-    /** What timed out. */
+    /** The resource that did not arrive in time. */
     enum Missing {
         /** A connection from the pool. */
         POOL,

@@ -23,7 +23,7 @@ public interface ProductionCheck {
         }
     }
 
-    /** What a finding leads to. */
+    /** The effect of a finding on the start. */
     enum Severity {
         WARN,
         STOP

@@ -40,7 +40,8 @@ final class Receipts {
         }
 
         /**
-         * When the announcement comes back, all earlier beats are known, and so is who has a lease.
+         * When the announcement comes back, all earlier beats are known, and so are the lease
+         * holders.
          */
         private synchronized boolean isCompletedBy(@Nullable String instance) {
             if (instance == null) {

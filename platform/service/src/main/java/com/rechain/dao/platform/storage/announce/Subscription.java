@@ -29,7 +29,7 @@ final class Subscription {
     private volatile boolean subscribed;
     private volatile @Nullable RedisConnection connection;
 
-    /** Is told what happens to a subscription. No method may block. */
+    /** Receives the events of a subscription. No method may block. */
     interface Listener {
         void subscribed();
 

@@ -1,11 +1,11 @@
 package com.rechain.dao.platform.storage.clock;
 
 /**
- * Between which values another machine's clock is now, by earlier readings of it. Safe for use by
+ * The lower and upper bound of another machine's clock, by earlier readings of it. Safe for use by
  * many threads.
  */
 final class ClockBounds {
-    /** Two clocks drift apart by at most one part in so many. */
+    /** Two clocks drift apart by at most the elapsed time divided by this number. */
     private static final long DRIFT = 10_000;
 
     private volatile Reading known;

@@ -8,7 +8,9 @@ import jakarta.enterprise.event.Observes;
 /** Migrates the schema at the start of the service, if it is configured to do so. */
 @ApplicationScoped
 class MigrationAtStart {
-    /** Before messaging channels, scheduled work and caches, which start at the same event. */
+    /**
+     * Migrates before messaging channels, scheduled work and caches, which start at the same event.
+     */
     private static final int FIRST = 1;
 
     void migrate(@Observes @Priority(FIRST) StartupEvent event, MigrationConfig config) {

@@ -56,7 +56,8 @@ public class BestEffortRedis {
     }
 
     /**
-     * The same without blocking. The result always completes in time, and never with an exception.
+     * Like {@link #send}, without blocking. The result always completes in time, and never with an
+     * exception.
      */
     public CompletableFuture<@Nullable Response> sendLater(Request request) {
         if (unavailable && !mayTryAgain()) {

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches lookups. Those that arrive while a call is running are sent together in the next one, so
- * one connection is enough for any number of callers. Safe for use by many threads.
+ * Batches lookups. Lookups that arrive while a call is running are sent together in the next one,
+ * so one connection is enough for any number of callers. Safe for use by many threads.
  */
 public final class CallBatcher<Q, A> {
     private static final int LARGEST_GROUP = 500;

@@ -24,7 +24,7 @@ public record OutboxMessage(
     static final int LARGEST_PAYLOAD = 1_000_000;
 
     public OutboxMessage {
-        // In the outbox it would block all events after it.
+        // In the outbox, a larger event would block all events after it.
         if (utf8Length(payload) > LARGEST_PAYLOAD) {
             throw new IllegalArgumentException(type + " is too large to be sent");
         }

@@ -71,8 +71,8 @@ public final class OutboxRows {
     }
 
     /**
-     * The rows of these messages, in their order. Empty unless they are all that waits of their
-     * aggregates, and the lease is free. For an outbox of one part, and outside a transaction.
+     * The rows of these messages, in their order. Empty unless no other events of their aggregates
+     * wait, and the lease is free. For an outbox of one part, and outside a transaction.
      */
     static List<Waiting> onlyWaiting(Connection connection, List<OutboxMessage> messages)
             throws SQLException {

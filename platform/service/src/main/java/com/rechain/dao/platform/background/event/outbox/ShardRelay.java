@@ -33,7 +33,7 @@ final class ShardRelay implements Runnable {
 
     private static final int LONGER = 5;
 
-    /** Events of crashed instances are looked for in one of so many rounds. */
+    /** The number of rounds between two searches for events of crashed instances. */
     private static final int IDLE_ROUNDS = 4;
 
     private static final String LEASE =
@@ -125,13 +125,13 @@ final class ShardRelay implements Runnable {
         idleRounds = 0;
         int count = relayBatch();
         if (count >= config.batchSize() || metLease) {
-            // More are waiting, or the other instance may not have seen ours.
+            // More events are waiting, or the other instance may not have seen ours.
             expect();
         }
         return count;
     }
 
-    /** Returns false if the messages must take the way of all others. */
+    /** Returns false if the messages must be relayed from the table. */
     private boolean relayOwn(List<OutboxMessage> messages)
             throws SQLException, EventSender.NotSent, InterruptedException {
         try (Connection connection = primary.getConnection()) {

@@ -1,7 +1,7 @@
 package com.rechain.dao.platform.storage.replica.freshness;
 
 /**
- * When a caller last wrote.
+ * The time of a caller's last write.
  *
  * @param micros the primary's time after the commit; 0 if there was no recent write
  * @param certain false if only this instance could be asked, not all of them

@@ -36,7 +36,7 @@ public class OwnWrites implements AnnouncementListener {
     /** Time for heartbeats to arrive, and for a lagging replica to be detected. */
     private static final Duration EXTRA_TIME = Duration.ofSeconds(10);
 
-    /** Each takes about 100 bytes. */
+    /** A remembered write takes about 100 bytes. */
     private static final int MAX_IN_PROCESS = 50_000;
 
     private final Cache<UUID, Long> inProcess;
@@ -109,7 +109,7 @@ public class OwnWrites implements AnnouncementListener {
         return Math.max(own, Math.max(dropped.get(), announcements.lease().completeSince()));
     }
 
-    /** When {@code caller} last wrote, if a replica may still lack that. */
+    /** The last write of {@code caller}, if a replica may still lack that. */
     LastWrite of(UUID caller) {
         long recent = time.earliest() - keptMicros;
         boolean isComplete = announcements.lease().completeSince() < recent;

@@ -18,7 +18,8 @@ public class PublicResponsesFilter implements ContainerResponseFilter {
             HttpHeaders.AUTHORIZATION + ", " + FreshnessToken.HEADER;
 
     /**
-     * What never changes, such as a picture under its key, depends neither on callers nor on time.
+     * An immutable response, such as a picture under its key, depends neither on callers nor on
+     * time.
      */
     private static final String IS_FOR_EVER = "immutable";
 

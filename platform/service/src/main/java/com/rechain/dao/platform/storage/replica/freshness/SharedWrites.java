@@ -45,7 +45,7 @@ final class SharedWrites {
         return notes.ask(new Write(caller, micros));
     }
 
-    /** When {@code caller} last wrote, according to Redis. */
+    /** The last write of {@code caller}, according to Redis. */
     CompletableFuture<LastWrite> find(UUID caller) {
         return questions.ask(caller);
     }
