@@ -45,6 +45,7 @@
     </modules>
 
     <properties>
+        <!-- The only place that sets the version: docs/contributing/release.md. -->
         <revision>0.4.0-SNAPSHOT</revision>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -137,6 +138,8 @@
         <enforcer.version>3.6.2</enforcer.version>
         <dependency-plugin.version>3.9.0</dependency-plugin.version>
         <cyclonedx.version>2.9.1</cyclonedx.version>
+        <flatten.version>1.7.3</flatten.version>
+        <flatten.phase>install</flatten.phase>
         <shade.skip>false</shade.skip>
         <jandex.version>3.5.2</jandex.version>
     </properties>
@@ -555,6 +558,7 @@
                             <dao.backing>${dao.backing}</dao.backing>
                             <dao.backing.complete>${dao.backing.complete}</dao.backing.complete>
                             <dao.root>${maven.multiModuleProjectDirectory}</dao.root>
+                            <built.version>${project.version}</built.version>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>
@@ -562,6 +566,13 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.4.2</version>
+                    <configuration>
+                        <archive>
+                            <manifest>
+                                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                            </manifest>
+                        </archive>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -756,6 +767,42 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
             </plugin>
+            <plugin>
+                <!-- A POM that leaves this build has no parent, and numbers instead of properties. -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
+                <version>${flatten.version}</version>
+                <executions>
+                    <execution>
+                        <phase>${flatten.phase}</phase>
+                        <goals>
+                            <goal>flatten</goal>
+                        </goals>
+                        <configuration>
+                            <flattenMode>oss</flattenMode>
+                            <outputDirectory>${project.build.directory}</outputDirectory>
+                            <flattenedPomFilename>flattened.pom</flattenedPomFilename>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <!-- The default execution would run before the flattening, and an earlier phase would slow every test run. -->
+                <artifactId>maven-install-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-install</id>
+                        <phase>none</phase>
+                    </execution>
+                    <execution>
+                        <id>install-flattened</id>
+                        <phase>install</phase>
+                        <goals>
+                            <goal>install</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
@@ -854,6 +901,36 @@
             <properties>
                 <errorprone.options/>
             </properties>
+        </profile>
+        <profile>
+            <!-- For ./dao release: writes the flattened POMs and one bill of materials, and compiles nothing. -->
+            <id>release</id>
+            <properties>
+                <enforcer.skip>true</enforcer.skip>
+                <flatten.phase>validate</flatten.phase>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>name-every-shipped-part</id>
+                                <inherited>false</inherited>
+                                <phase>validate</phase>
+                                <goals>
+                                    <goal>makeAggregateBom</goal>
+                                </goals>
+                                <configuration>
+                                    <projectType>application</projectType>
+                                    <excludeArtifactId>devstack,kafka-broker,platform-test</excludeArtifactId>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

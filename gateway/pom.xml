@@ -139,6 +139,10 @@
             <resource>
                 <directory>src/main/resources</directory>
             </resource>
+            <resource>
+                <directory>src/main/filtered</directory>
+                <filtering>true</filtering>
+            </resource>
             <!-- The API page combines the contracts of all services. -->
             <resource>
                 <directory>../contracts</directory>

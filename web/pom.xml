@@ -87,6 +87,7 @@
                                 <argument>${project.basedir}</argument>
                                 <argument>${project.build.outputDirectory}/site</argument>
                                 <argument>${esbuild.platform}</argument>
+                                <argument>${project.version}</argument>
                             </arguments>
                         </configuration>
                     </execution>

@@ -2,6 +2,8 @@
 
 /** Whether this is a build for developers: it has more pages and no service worker. */
 declare const DEV: boolean;
+/** The platform's version, from the root POM. */
+declare const VERSION: string;
 /** The queue of telemetry events; undefined if the user has opted out. */
 declare var telemetry: { push(event: import("./telemetry").TelemetryEvent): unknown } | undefined;
 /** The request that `early.ts` has started, until the API client takes it. */

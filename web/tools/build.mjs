@@ -10,9 +10,11 @@ export function build({ isDev = false } = {}) {
   rmSync(`${root}dist`, { recursive: true, force: true });
   const shared = readFileSync(`${root}esbuild.args`, "utf8").trim().split("\n");
   const own = isDev ? ["--sourcemap"] : ["--minify"];
+  const [, version] = /<revision>(.+)<\/revision>/.exec(readFileSync(`${root}../pom.xml`, "utf8"));
+  const constants = [`--define:DEV=${isDev}`, `--define:VERSION="${version}"`];
   execFileSync(
     `${root}node_modules/.bin/esbuild`,
-    [...shared, ...own, `--define:DEV=${isDev}`, "--outdir=dist", "--metafile=dist/meta.json"],
+    [...shared, ...own, ...constants, "--outdir=dist", "--metafile=dist/meta.json"],
     { cwd: root, stdio: "inherit" },
   );
   cpSync(`${root}public`, `${root}dist`, { recursive: true });

@@ -82,6 +82,7 @@ function Footer() {
         <a href="/docs">{text("api")}</a>
         <a href="/status">{text("health")}</a>
       </nav>
+      <bdi>REChain DAO {VERSION}</bdi>
     </footer>
   );
 }

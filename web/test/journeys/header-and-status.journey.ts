@@ -1,4 +1,5 @@
 // Browser tests of the header's menu of spaces, the status page, and regional date formats.
+import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { PHONE } from "../launch-browser.mjs";
@@ -43,6 +44,15 @@ describe("the header", () => {
       await page.keyboard.press("Escape");
     }
   });
+});
+
+it("shows the version of the root POM in the footer", async () => {
+  const page = await open("/status");
+
+  const shown = await page.getByRole("contentinfo").getByText("REChain DAO").innerText();
+
+  const pom = readFileSync(new URL("../../../pom.xml", import.meta.url), "utf8");
+  expect(pom).toContain(`<revision>${shown.replace("REChain DAO ", "")}</revision>`);
 });
 
 describe("the status page", () => {

@@ -35,7 +35,7 @@ final class Bundle {
     }
 
     /** Bundles the sources in {@code module} into {@code site}. */
-    static Bundle of(Path module, Path site, Packages packages)
+    static Bundle of(Path module, Path site, Packages packages, String version)
             throws IOException, InterruptedException {
         Path description = module.resolve("target/esbuild.json");
         List<String> command = new ArrayList<>(Files.readAllLines(module.resolve("esbuild.args")));
@@ -45,6 +45,7 @@ final class Bundle {
                         "--sourcemap=external",
                         "--sources-content=false",
                         "--define:DEV=false",
+                        "--define:VERSION=\"" + version + '"',
                         "--outdir=" + site,
                         "--metafile=" + description));
         packages.bundle(module, command);

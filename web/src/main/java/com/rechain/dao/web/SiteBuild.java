@@ -26,20 +26,20 @@ public final class SiteBuild {
     /**
      * Builds the site.
      *
-     * @param args the folder of this module, the folder for the site, and the platform of esbuild,
-     *     such as {@code linux-x64}
+     * @param args the folder of this module, the folder for the site, the platform of esbuild, such
+     *     as {@code linux-x64}, and the version for the footer
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path module = Path.of(args[0]).toAbsolutePath().normalize();
         Path site = Path.of(args[1]).toAbsolutePath().normalize();
-        new SiteBuild(module, site).run(args[2]);
+        new SiteBuild(module, site).run(args[2], args[3]);
     }
 
-    private void run(String platform) throws IOException, InterruptedException {
+    private void run(String platform, String version) throws IOException, InterruptedException {
         delete(site);
         delete(sourceMaps);
         Packages packages = Packages.unpack(module.resolve("target/packages"), platform);
-        Bundle bundle = Bundle.of(module, site, packages);
+        Bundle bundle = Bundle.of(module, site, packages, version);
         Budget.read(module.resolve("budget.json")).check(bundle);
         moveSourceMaps();
         copy(module.resolve("public"));

@@ -25,7 +25,6 @@ public final class DocumentPages {
             "META-INF/maven/org.webjars/swagger-ui/pom.properties";
     private static final String HTML = "text/html; charset=utf-8";
     private static final String TITLE = "REChain DAO";
-    private static final String API_VERSION = "v1";
     private static final String GATEWAY = "gateway";
 
     private DocumentPages() {}
@@ -67,7 +66,8 @@ public final class DocumentPages {
     private static JsonNode description() throws IOException {
         String introduction =
                 Markdown.unwrapped(new String(required("docs/api.md"), StandardCharsets.UTF_8));
-        CombinedOpenApi combined = new CombinedOpenApi(TITLE, API_VERSION, introduction);
+        String version = new String(required("dao-version.txt"), StandardCharsets.UTF_8).strip();
+        CombinedOpenApi combined = new CombinedOpenApi(TITLE, version, introduction);
         YAMLMapper yaml = new YAMLMapper();
         for (Service service : Service.values()) {
             byte[] contract = find(contract(service.label()));

@@ -85,6 +85,7 @@ class GatewayProcessIT {
                 .statusCode(200)
                 .contentType("application/json")
                 .body("openapi", equalTo("3.1.0"))
+                .body("info.version", equalTo(System.getProperty("built.version")))
                 .body("info.description", containsString("Authorization: Bearer"))
                 .body("components.securitySchemes", hasKey("accessToken"))
                 .body("$", hasKey("paths"));

@@ -6,17 +6,12 @@ import com.rechain.dao.gateway.support.GatewayUnderTest;
 import java.net.http.HttpResponse;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class WebAppIT {
-    private static final GatewayUnderTest GATEWAY = GatewayUnderTest.builder().start();
+    @AutoClose private static final GatewayUnderTest GATEWAY = GatewayUnderTest.builder().start();
     private static final String HTML = "text/html,application/xhtml+xml,*/*;q=0.8";
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-    }
 
     @Test
     void browsersGetTheAppAtAllItsPages() throws Exception {
@@ -32,6 +27,18 @@ class WebAppIT {
                     .startsWith("default-src 'self';")
                     .doesNotContain("unsafe", "data:", "http");
         }
+    }
+
+    @Test
+    void theAppHasTheVersionOfTheBuild() throws Exception {
+        String page = GATEWAY.get("/", "Accept", HTML).body();
+        Matcher scripts = Pattern.compile("/assets/[\\w-]+\\.js").matcher(page);
+        StringBuilder code = new StringBuilder();
+        while (scripts.find()) {
+            code.append(GATEWAY.get(scripts.group()).body());
+        }
+
+        assertThat(code.toString()).contains(System.getProperty("built.version"));
     }
 
     @Test
