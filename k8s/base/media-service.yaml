@@ -11,10 +11,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 spec:
   clusterIP: None
   # All instances lose readiness together with the primary, and must still be found for reads (ADR 0014).
@@ -37,10 +37,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 spec:
   type: ClusterIP
   selector:
@@ -62,8 +62,8 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 automountServiceAccountToken: false

@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: proposal-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: proposal-service-0.1.0
+    helm.sh/chart: proposal-service-0.0.0-dev
 spec:
   maxUnavailable: 1
   # A pod that is not ready holds no drain up.
@@ -35,10 +35,10 @@ metadata:
     app.kubernetes.io/name: proposal-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: proposal-service-0.1.0
+    helm.sh/chart: proposal-service-0.0.0-dev
 spec:
   clusterIP: None
   # All instances lose readiness together with the primary, and must still be found for reads (ADR 0014).
@@ -61,10 +61,10 @@ metadata:
     app.kubernetes.io/name: proposal-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: proposal-service-0.1.0
+    helm.sh/chart: proposal-service-0.0.0-dev
 spec:
   type: ClusterIP
   selector:
@@ -86,8 +86,8 @@ metadata:
     app.kubernetes.io/name: proposal-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: proposal-service-0.1.0
+    helm.sh/chart: proposal-service-0.0.0-dev
 automountServiceAccountToken: false

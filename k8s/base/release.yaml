@@ -9,10 +9,10 @@ metadata:
   namespace: dao
   labels:
     app.kubernetes.io/instance: dao
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   podSelector:
     matchLabels: {app.kubernetes.io/instance: dao}

@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: gateway
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: gateway-0.1.0
+    helm.sh/chart: gateway-0.0.0-dev
 spec:
   replicas: 1
   revisionHistoryLimit: 5
@@ -32,10 +32,10 @@ spec:
         app.kubernetes.io/name: gateway
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: gateway-0.1.0
+        helm.sh/chart: gateway-0.0.0-dev
     spec:
       serviceAccountName: dao-gateway
       automountServiceAccountToken: false
@@ -79,7 +79,7 @@ spec:
       terminationGracePeriodSeconds: 40
       containers:
         - name: gateway
-          image: rechain-dao/gateway:0.1.0
+          image: rechain-dao/gateway:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -147,10 +147,10 @@ metadata:
     app.kubernetes.io/name: gateway
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: gateway-0.1.0
+    helm.sh/chart: gateway-0.0.0-dev
 spec:
   podSelector:
     matchLabels:

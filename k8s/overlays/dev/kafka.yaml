@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: kafka
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   serviceName: dao-kafka
   replicas: 1
@@ -29,10 +29,10 @@ spec:
         app.kubernetes.io/name: kafka
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: kafka
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: rechain-dao-0.1.0
+        helm.sh/chart: rechain-dao-0.0.0-dev
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -117,10 +117,10 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: kafka
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   # The broker has to reach itself by the name it gives to clients, before it is ready.
   publishNotReadyAddresses: true
@@ -141,10 +141,10 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: kafka
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   podSelector:
     matchLabels:

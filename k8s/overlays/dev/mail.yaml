@@ -11,10 +11,10 @@ metadata:
     app.kubernetes.io/name: mail
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mail
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   selector:
     app.kubernetes.io/name: mail
@@ -33,10 +33,10 @@ metadata:
     app.kubernetes.io/name: mail
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mail
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   # The mails are in its memory.
   replicas: 1
@@ -53,10 +53,10 @@ spec:
         app.kubernetes.io/name: mail
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: mail
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: rechain-dao-0.1.0
+        helm.sh/chart: rechain-dao-0.0.0-dev
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -69,7 +69,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: mail
-          image: rechain-dao/mail-catcher:0.1.0
+          image: rechain-dao/mail-catcher:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -98,10 +98,10 @@ metadata:
     app.kubernetes.io/name: mail
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mail
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   podSelector:
     matchLabels:

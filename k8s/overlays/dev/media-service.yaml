@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 spec:
   replicas: 1
   revisionHistoryLimit: 5
@@ -32,10 +32,10 @@ spec:
         app.kubernetes.io/name: media-service
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: media-service-0.1.0
+        helm.sh/chart: media-service-0.0.0-dev
     spec:
       serviceAccountName: dao-media-service
       automountServiceAccountToken: false
@@ -59,7 +59,7 @@ spec:
       terminationGracePeriodSeconds: 40
       containers:
         - name: media-service
-          image: rechain-dao/media-service:0.1.0
+          image: rechain-dao/media-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -151,10 +151,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 spec:
   podSelector:
     matchLabels:
@@ -247,10 +247,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: media
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
   annotations: {helm.sh/resource-policy: keep}
 spec:
   accessModes: [ReadWriteOnce]

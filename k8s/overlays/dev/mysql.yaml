@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: mysql
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mysql
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 data:
   primary.sh: |
     # Runs when the data folder is new. Sourced or executed, depending on the image. It can run again, to add the schema and the
@@ -63,10 +63,10 @@ metadata:
     app.kubernetes.io/name: mysql
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mysql-primary
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   serviceName: dao-mysql-primary
   replicas: 1
@@ -83,12 +83,12 @@ spec:
         app.kubernetes.io/name: mysql
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: mysql-primary
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: rechain-dao-0.1.0
+        helm.sh/chart: rechain-dao-0.0.0-dev
       annotations:
-        checksum/init: c679147f192e01c337ff021c73391c82b6869dc38f7739cece374a99ef9b52bb
+        checksum/init: 6bfa0ebff3ed3ab8585d12ccefd0e5c812b41bc12344ee2569dc255c7d666c27
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -242,10 +242,10 @@ metadata:
     app.kubernetes.io/name: mysql
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mysql-replica
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   serviceName: dao-mysql-replica
   replicas: 1
@@ -262,12 +262,12 @@ spec:
         app.kubernetes.io/name: mysql
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: mysql-replica
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: rechain-dao-0.1.0
+        helm.sh/chart: rechain-dao-0.0.0-dev
       annotations:
-        checksum/init: c679147f192e01c337ff021c73391c82b6869dc38f7739cece374a99ef9b52bb
+        checksum/init: 6bfa0ebff3ed3ab8585d12ccefd0e5c812b41bc12344ee2569dc255c7d666c27
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -376,10 +376,10 @@ metadata:
     app.kubernetes.io/name: mysql
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mysql-primary
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   selector:
     app.kubernetes.io/name: mysql
@@ -398,10 +398,10 @@ metadata:
     app.kubernetes.io/name: mysql
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mysql-replica
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   selector:
     app.kubernetes.io/name: mysql
@@ -420,10 +420,10 @@ metadata:
     app.kubernetes.io/name: mysql
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mysql-primary
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   podSelector:
     matchLabels:
@@ -453,10 +453,10 @@ metadata:
     app.kubernetes.io/name: mysql
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: mysql-replica
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   podSelector:
     matchLabels:

@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: notification-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: notification-service-0.1.0
+    helm.sh/chart: notification-service-0.0.0-dev
 spec:
   replicas: 1
   revisionHistoryLimit: 5
@@ -32,10 +32,10 @@ spec:
         app.kubernetes.io/name: notification-service
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: notification-service-0.1.0
+        helm.sh/chart: notification-service-0.0.0-dev
     spec:
       serviceAccountName: dao-notification-service
       automountServiceAccountToken: false
@@ -79,7 +79,7 @@ spec:
       terminationGracePeriodSeconds: 40
       containers:
         - name: notification-service
-          image: rechain-dao/notification-service:0.1.0
+          image: rechain-dao/notification-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -172,10 +172,10 @@ metadata:
     app.kubernetes.io/name: notification-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: notification-service-0.1.0
+    helm.sh/chart: notification-service-0.0.0-dev
 spec:
   podSelector:
     matchLabels:

@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: redis
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   podSelector:
     matchLabels:
@@ -39,10 +39,10 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: redis
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   # Two of them would be two truths.
   replicas: 1
@@ -59,10 +59,10 @@ spec:
         app.kubernetes.io/name: redis
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: redis
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: rechain-dao-0.1.0
+        helm.sh/chart: rechain-dao-0.0.0-dev
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -114,10 +114,10 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: redis
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   selector:
     app.kubernetes.io/name: redis

@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: voting-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: voting-service-0.1.0
+    helm.sh/chart: voting-service-0.0.0-dev
 spec:
   replicas: 1
   revisionHistoryLimit: 5
@@ -32,10 +32,10 @@ spec:
         app.kubernetes.io/name: voting-service
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: voting-service-0.1.0
+        helm.sh/chart: voting-service-0.0.0-dev
     spec:
       serviceAccountName: dao-voting-service
       automountServiceAccountToken: false
@@ -79,7 +79,7 @@ spec:
       terminationGracePeriodSeconds: 40
       containers:
         - name: voting-service
-          image: rechain-dao/voting-service:0.1.0
+          image: rechain-dao/voting-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -170,10 +170,10 @@ metadata:
     app.kubernetes.io/name: voting-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: voting-service-0.1.0
+    helm.sh/chart: voting-service-0.0.0-dev
 spec:
   podSelector:
     matchLabels:
@@ -270,10 +270,10 @@ metadata:
     app.kubernetes.io/name: voting-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: voting-service-0.1.0
+    helm.sh/chart: voting-service-0.0.0-dev
 spec:
   maxUnavailable: 1
   # A pod that is not ready holds no drain up.

@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: gateway
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: gateway-0.1.0
+    helm.sh/chart: gateway-0.0.0-dev
 spec:
   revisionHistoryLimit: 5
   minReadySeconds: 15
@@ -31,10 +31,10 @@ spec:
         app.kubernetes.io/name: gateway
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: gateway-0.1.0
+        helm.sh/chart: gateway-0.0.0-dev
     spec:
       serviceAccountName: dao-gateway
       automountServiceAccountToken: false
@@ -79,7 +79,7 @@ spec:
       terminationGracePeriodSeconds: 40
       containers:
         - name: gateway
-          image: registry.example.org/rechain-dao/gateway:0.1.0
+          image: registry.example.org/rechain-dao/gateway:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -152,10 +152,10 @@ metadata:
     app.kubernetes.io/name: gateway
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: gateway-0.1.0
+    helm.sh/chart: gateway-0.0.0-dev
 spec:
   scaleTargetRef:
     apiVersion: apps/v1
@@ -201,10 +201,10 @@ metadata:
     app.kubernetes.io/name: gateway
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: gateway-0.1.0
+    helm.sh/chart: gateway-0.0.0-dev
 spec:
   podSelector:
     matchLabels:
@@ -304,10 +304,10 @@ metadata:
     app.kubernetes.io/name: gateway
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: ingress
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
   annotations:
     nginx.ingress.kubernetes.io/enable-access-log: "false"
     nginx.ingress.kubernetes.io/proxy-body-size: 12m

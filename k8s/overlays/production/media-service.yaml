@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 spec:
   revisionHistoryLimit: 5
   minReadySeconds: 15
@@ -31,10 +31,10 @@ spec:
         app.kubernetes.io/name: media-service
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: media-service-0.1.0
+        helm.sh/chart: media-service-0.0.0-dev
     spec:
       serviceAccountName: dao-media-service
       automountServiceAccountToken: false
@@ -80,7 +80,7 @@ spec:
       initContainers:
         -
           name: migrate
-          image: registry.example.org/rechain-dao/media-service:0.1.0
+          image: registry.example.org/rechain-dao/media-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -135,7 +135,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: media-service
-          image: registry.example.org/rechain-dao/media-service:0.1.0
+          image: registry.example.org/rechain-dao/media-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -233,10 +233,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 spec:
   scaleTargetRef:
     apiVersion: apps/v1
@@ -278,10 +278,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 spec:
   podSelector:
     matchLabels:
@@ -381,10 +381,10 @@ metadata:
     app.kubernetes.io/name: media-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: media-service-0.1.0
+    helm.sh/chart: media-service-0.0.0-dev
 spec:
   maxUnavailable: 1
   # A pod that is not ready holds no drain up.

@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: notification-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: notification-service-0.1.0
+    helm.sh/chart: notification-service-0.0.0-dev
 spec:
   revisionHistoryLimit: 5
   minReadySeconds: 15
@@ -31,10 +31,10 @@ spec:
         app.kubernetes.io/name: notification-service
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: notification-service-0.1.0
+        helm.sh/chart: notification-service-0.0.0-dev
     spec:
       serviceAccountName: dao-notification-service
       automountServiceAccountToken: false
@@ -80,7 +80,7 @@ spec:
       initContainers:
         -
           name: migrate
-          image: registry.example.org/rechain-dao/notification-service:0.1.0
+          image: registry.example.org/rechain-dao/notification-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -135,7 +135,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: notification-service
-          image: registry.example.org/rechain-dao/notification-service:0.1.0
+          image: registry.example.org/rechain-dao/notification-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -235,10 +235,10 @@ metadata:
     app.kubernetes.io/name: notification-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: notification-service-0.1.0
+    helm.sh/chart: notification-service-0.0.0-dev
 spec:
   scaleTargetRef:
     apiVersion: apps/v1
@@ -288,10 +288,10 @@ metadata:
     app.kubernetes.io/name: notification-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: notification-service-0.1.0
+    helm.sh/chart: notification-service-0.0.0-dev
 spec:
   podSelector:
     matchLabels:

@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: proposal-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: proposal-service-0.1.0
+    helm.sh/chart: proposal-service-0.0.0-dev
 spec:
   revisionHistoryLimit: 5
   minReadySeconds: 15
@@ -31,10 +31,10 @@ spec:
         app.kubernetes.io/name: proposal-service
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: proposal-service-0.1.0
+        helm.sh/chart: proposal-service-0.0.0-dev
     spec:
       serviceAccountName: dao-proposal-service
       automountServiceAccountToken: false
@@ -80,7 +80,7 @@ spec:
       initContainers:
         -
           name: migrate
-          image: registry.example.org/rechain-dao/proposal-service:0.1.0
+          image: registry.example.org/rechain-dao/proposal-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -133,7 +133,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: proposal-service
-          image: registry.example.org/rechain-dao/proposal-service:0.1.0
+          image: registry.example.org/rechain-dao/proposal-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -218,10 +218,10 @@ metadata:
     app.kubernetes.io/name: proposal-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: proposal-service-0.1.0
+    helm.sh/chart: proposal-service-0.0.0-dev
 spec:
   scaleTargetRef:
     apiVersion: apps/v1
@@ -271,10 +271,10 @@ metadata:
     app.kubernetes.io/name: proposal-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: proposal-service-0.1.0
+    helm.sh/chart: proposal-service-0.0.0-dev
 spec:
   podSelector:
     matchLabels:

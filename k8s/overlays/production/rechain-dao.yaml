@@ -11,10 +11,10 @@ metadata:
     app.kubernetes.io/name: rechain-dao
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: monitoring
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: rechain-dao-0.1.0
+    helm.sh/chart: rechain-dao-0.0.0-dev
 spec:
   # The name of the service becomes the label "job".
   jobLabel: app.kubernetes.io/name

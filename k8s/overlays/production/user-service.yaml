@@ -10,10 +10,10 @@ metadata:
     app.kubernetes.io/name: user-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: user-service-0.1.0
+    helm.sh/chart: user-service-0.0.0-dev
 spec:
   revisionHistoryLimit: 5
   minReadySeconds: 15
@@ -31,10 +31,10 @@ spec:
         app.kubernetes.io/name: user-service
         app.kubernetes.io/instance: dao
         app.kubernetes.io/component: service
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "dev"
         app.kubernetes.io/part-of: rechain-dao
         app.kubernetes.io/managed-by: Kustomize
-        helm.sh/chart: user-service-0.1.0
+        helm.sh/chart: user-service-0.0.0-dev
     spec:
       serviceAccountName: dao-user-service
       automountServiceAccountToken: false
@@ -80,7 +80,7 @@ spec:
       initContainers:
         -
           name: migrate
-          image: registry.example.org/rechain-dao/user-service:0.1.0
+          image: registry.example.org/rechain-dao/user-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -139,7 +139,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: user-service
-          image: registry.example.org/rechain-dao/user-service:0.1.0
+          image: registry.example.org/rechain-dao/user-service:dev
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -232,10 +232,10 @@ metadata:
     app.kubernetes.io/name: user-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: user-service-0.1.0
+    helm.sh/chart: user-service-0.0.0-dev
 spec:
   scaleTargetRef:
     apiVersion: apps/v1
@@ -281,10 +281,10 @@ metadata:
     app.kubernetes.io/name: user-service
     app.kubernetes.io/instance: dao
     app.kubernetes.io/component: service
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "dev"
     app.kubernetes.io/part-of: rechain-dao
     app.kubernetes.io/managed-by: Kustomize
-    helm.sh/chart: user-service-0.1.0
+    helm.sh/chart: user-service-0.0.0-dev
 spec:
   podSelector:
     matchLabels:

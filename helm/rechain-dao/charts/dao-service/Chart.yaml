@@ -2,6 +2,7 @@ apiVersion: v2
 name: dao-service
 description: One service of the platform; the umbrella chart takes it once per service, under an alias.
 type: application
-version: 0.1.0
-appVersion: 0.1.0
+# ./dao release replaces these by the version in pom.xml. "dev" is the tag of ./dao images.
+version: 0.0.0-dev
+appVersion: dev
 kubeVersion: ">=1.30.0-0"
