@@ -1,9 +1,9 @@
 # Adds to compose.yaml what one machine in production needs: TLS by a proxy, mail, and logs of a limited size.
-# docs/one-machine.md says how to use it.
+# INSTALL.md of a release (docs/install.md) says how to use it.
 
 # docker compose stops if .env lacks one of these.
 x-required:
-  - ${DAO_VERSION:?the tag of the images, see docs/one-machine.md}
+  - ${DAO_VERSION:?the tag of the images, which docker/setup writes into .env}
   - ${DAO_PUBLIC_URL:?the address of the platform, such as https://vote.example.org}
   - ${DAO_OPERATORS:?the mail address of the first operator}
   - ${DAO_MAIL_FROM:?the address that mails are sent from}

@@ -1,5 +1,5 @@
 # The whole platform in containers: a MySQL primary with a semi-synchronous replica, Redis, Kafka, and the services.
-#   ./dao images            builds the images and writes the passwords into .env, once
+#   ./dao images            builds the images and writes the passwords into .env, once; with a release, follow its INSTALL.md
 #   docker compose up       then http://localhost:8080
 # Every service twice, the gateways at 8080 and 8081: DAO_INSTANCES=2 DAO_PORTS=8080-8081 docker compose up
 # Mail is sent if an SMTP server is named: DAO_MAIL_ENABLED=true DAO_SMTP_HOST=smtp.example.org DAO_MAIL_FROM=dao@example.org
@@ -43,7 +43,7 @@ x-service: &service
 x-common: &common
   DAO_REDIS_URL: redis://redis:6379
   DAO_USER_SERVICE_URL: http://user-service:8080
-  # What the platform is called, and its colour, in the app, in mails and for passkeys.
+  # The platform's name and colour in the app, in mails and for passkeys.
   DAO_BRAND_NAME: ${DAO_BRAND_NAME:-}
   DAO_BRAND_COLOR: ${DAO_BRAND_COLOR:-}
   # So long it rehearses and reads from itself before it is ready: the first callers are served like any other.
@@ -67,7 +67,7 @@ x-common: &common
 x-backed: &backed
   <<: *common
   DAO_KAFKA_BOOTSTRAP: kafka:9092
-  DAO_INTERNAL_SECRET: ${DAO_INTERNAL_SECRET:?run ./dao images first, which writes it into .env}
+  DAO_INTERNAL_SECRET: ${DAO_INTERNAL_SECRET:?run docker/secrets first, which writes it into .env}
   # The links in mails begin with it. Passkeys need a name, not an IP address.
   DAO_PUBLIC_URL: ${DAO_PUBLIC_URL:-http://localhost:8080}
   DAO_DB_POOL:
@@ -88,7 +88,7 @@ x-users: &users
   DAO_MEDIA_SERVICE_URL: http://media-service:8080
   # Plain http here: a cookie marked Secure would never be sent back.
   DAO_SESSIONS_SECURE_COOKIE: "false"
-  # Who operates the platform: handles or confirmed addresses, separated by commas (docs/operators.md).
+  # The operators: handles or confirmed addresses, separated by commas (docs/operators.md).
   DAO_OPERATORS: ${DAO_OPERATORS:-}
   # "false" switches off the sign-in by a link or a code from a mail.
   DAO_LOGIN_BY_MAIL:

@@ -29,7 +29,7 @@ updates:
       - dependency-name: marked
       - dependency-name: esbuild
   - package-ecosystem: pip
-    directory: /e2e/src/test/resources/strangers
+    directories: [/e2e/src/test/resources/strangers, /docs/site]
     schedule: {interval: weekly}
   - package-ecosystem: docker
     directories: ['/*-service', /gateway, /backup, /devstack]

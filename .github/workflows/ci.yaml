@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -45,3 +46,14 @@ jobs:
           path: |
             target/tests-*.log
             target/test-reports
+
+  docs:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+      - run: ./dao docs
+      - uses: actions/upload-artifact@v6
+        with:
+          name: docs
+          path: target/docs

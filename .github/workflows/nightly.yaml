@@ -38,8 +38,8 @@ jobs:
             command: ./dao chaos
           - name: integration tests on a disturbed machine
             command: ./dao test --disturbed --strict --integration
-          - name: bills of materials
-            command: mvn -B -ntp package -DskipTests
+          - name: a release
+            command: ./dao release
     env:
       CHROMIUM: /usr/bin/google-chrome
       PROMETHEUS_CHARTS: ${{ vars.PROMETHEUS_CHARTS }}

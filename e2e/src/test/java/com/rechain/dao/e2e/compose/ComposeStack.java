@@ -123,8 +123,10 @@ public final class ComposeStack {
     }
 
     private static Command command(int port) {
+        String file = System.getProperty("dao.compose.file", "compose.yaml");
         Command compose =
                 Command.of("docker", "compose", "-p", "dao-e2e-" + ProcessHandle.current().pid())
+                        .with("COMPOSE_FILE", file)
                         // Two instances, so that one can restart while the other serves.
                         .with("DAO_INSTANCES", "2")
                         .with("DAO_PORTS", port + "-" + (port + 1));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What {@code docker compose} makes of {@code compose.production.yaml} and the {@code .env} that
- * {@code docs/one-machine.md} shows. Starts no container.
+ * {@code docs/install.md} shows. Starts no container.
  */
 class ProductionOverlayIT {
     private static Command config;
@@ -28,7 +28,7 @@ class ProductionOverlayIT {
 
     @BeforeAll
     static void followThePage(@TempDir Path folder) throws IOException {
-        String page = Files.readString(DaoRoot.path().resolve("docs/one-machine.md"));
+        String page = Files.readString(DaoRoot.path().resolve("docs/install.md"));
         String added = page.replaceFirst("(?s).*?```properties\n(.*?)```.*", "$1");
         String secrets = Files.readString(DaoRoot.path().resolve(".env"));
         Path env = Files.writeString(folder.resolve(".env"), secrets + "DAO_VERSION=1\n" + added);
