@@ -122,6 +122,14 @@ class CiRunTest {
     }
 
     @Test
+    void aCloneAloneStartsVitessWithItsOwnScript() throws Exception {
+        script(bin.resolve("timeout"), "echo \"$2\" >started");
+
+        assertThat(run(104, "README.md", NO_TIME)).isZero();
+        assertThat(root.resolve("started")).hasContent(".github/start-vitess");
+    }
+
+    @Test
     void threeCommitsOfThePagesRunAllTheirFiles() throws IOException {
         String turns =
                 """
