@@ -26,7 +26,13 @@ class SecurityTablesTest {
                         .flatMap(cell -> Stream.of(cell.group(1).replace("`", "").split(", ")))
                         .toList();
         Map<String, Path> classes = new HashMap<>();
-        for (String module : List.of("tally/counting", "tally/proofs", "tally/verifier", "voting-service", "backup")) {
+        for (String module :
+                List.of(
+                        "tally/counting",
+                        "tally/proofs",
+                        "tally/verifier",
+                        "voting-service",
+                        "backup")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
                 files.forEach(file ->
                         classes.put(file.getFileName().toString().replace(".java", ""), file));

@@ -44,7 +44,8 @@ class SealedDecisionTest {
             long ballots,
             long weight,
             String expected) {
-        ObjectNode json = ((ObjectNode) StrictJson.parse(more).orElseThrow()).put("secret", "belenios-3.3.0");
+        ObjectNode json =
+                ((ObjectNode) StrictJson.parse(more).orElseThrow()).put("secret", "belenios-3.3.0");
         json.putObject("quorum").put("base", base).put("comparison", "GE").put("amount", amount);
         Rules rules = Rules.parseWithDefaults(system, json).orElseThrow();
 
@@ -75,7 +76,8 @@ class SealedDecisionTest {
                 "{\"secret\":\"belenios-3.3.0\",\"leastBallots\":\"1\",\"oneMemberOneVote\":false}";
 
         assertThat(
-                        Rules.parseWithDefaults(SystemName.BASIC, StrictJson.parse(defaults).orElseThrow())
+                        Rules.parseWithDefaults(
+                                        SystemName.BASIC, StrictJson.parse(defaults).orElseThrow())
                                 .orElseThrow()
                                 .canonical())
                 .doesNotContain("leastBallots", "oneMemberOneVote");

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.tally.vectors.RankedCases.Given;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.tally.vectors.RankedCases.Given;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
