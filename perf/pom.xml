@@ -13,11 +13,6 @@
     <artifactId>perf</artifactId>
     <description>Benchmarks, load tests, diagnosis, and data checks.</description>
 
-    <properties>
-        <!-- ./dao perf plant uses the injected faults among the tests, so tests are compiled even if none are run. -->
-        <skipTestCompile>false</skipTestCompile>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>com.rechain.dao</groupId>
@@ -87,6 +82,10 @@
             <scope>runtime</scope>
         </dependency>
         <dependency>
+            <groupId>io.quarkus.qute</groupId>
+            <artifactId>qute-core</artifactId>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
@@ -139,13 +138,6 @@
     </build>
 
     <profiles>
-        <profile>
-            <!-- Uses the compiled classes, as in the parent. -->
-            <id>built</id>
-            <properties>
-                <skipTestCompile>true</skipTestCompile>
-            </properties>
-        </profile>
         <profile>
             <!-- The step "java" of ./dao test only compiles this module, for e2e. The step "tools" checks and tests it. -->
             <id>without-tools</id>

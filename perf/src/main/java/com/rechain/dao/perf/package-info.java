@@ -5,7 +5,8 @@
  *
  * <p>Shared by all commands: {@code platform} starts or finds the platform, {@code load} sends
  * requests at a fixed rate, {@code workload} defines which requests, {@code measure} reads what
- * processes cost, and {@code observe} records all metrics once a second.
+ * processes cost, {@code observe} records all metrics once a second, {@code compare} judges two
+ * results, and {@code fault} injects faults.
  *
  * <p>Benchmarks and load tests: {@code bench} compares figures with peers such as nginx ({@code
  * peer}); {@code lab} runs the tests of {@code scenario} with k6, Artillery and JMeter; {@code
@@ -14,6 +15,9 @@
  *
  * <p>Analysis: {@code diagnose} names the bottleneck of a run, {@code capacity} plans with queueing
  * laws ({@code model}).
+ *
+ * <p>Faults: {@code chaos} checks that no vote is lost under them, and {@code plant} that the
+ * diagnosis names them.
  *
  * <p>Data: {@code seed} fills the databases, {@code queries} tries the services' statements on
  * them, and {@code check} verifies them.

@@ -17,6 +17,8 @@ import com.tngtech.archunit.lang.ArchRule;
         importOptions = ImportOption.DoNotIncludeTests.class)
 class LayersTest {
     private static final String[] SHARED = {
+        "..perf.compare..",
+        "..perf.fault..",
         "..perf.load..",
         "..perf.measure..",
         "..perf.model..",
@@ -25,6 +27,7 @@ class LayersTest {
         "..perf.platform..",
         "..perf.request..",
         "..perf.scenario..",
+        "..perf.text..",
         "..perf.workload.."
     };
     private static final String[] COMMANDS = {
@@ -34,6 +37,7 @@ class LayersTest {
         "..perf.check..",
         "..perf.diagnose..",
         "..perf.lab..",
+        "..perf.plant..",
         "..perf.pools..",
         "..perf.queries..",
         "..perf.seed..",

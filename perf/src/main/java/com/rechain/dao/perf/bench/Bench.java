@@ -1,9 +1,7 @@
 package com.rechain.dao.perf.bench;
 
-import com.rechain.dao.perf.bench.result.BenchComparison;
 import com.rechain.dao.perf.bench.result.BenchReport;
 import com.rechain.dao.perf.bench.result.BenchmarkResult;
-import com.rechain.dao.perf.bench.result.MachineFacts;
 import com.rechain.dao.perf.bench.result.MarkdownPage;
 import com.rechain.dao.perf.bench.result.ResultFile;
 import com.rechain.dao.perf.bench.trial.Benchmark;
@@ -12,6 +10,9 @@ import com.rechain.dao.perf.cli.CommandLines;
 import com.rechain.dao.perf.cli.GitRevision;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
+import com.rechain.dao.perf.compare.Comparison;
+import com.rechain.dao.perf.compare.Improvement;
+import com.rechain.dao.perf.measure.MachineFacts;
 import com.rechain.dao.perf.measure.Profiler;
 import com.rechain.dao.perf.peer.MissingToolException;
 import java.io.IOException;
@@ -97,10 +98,7 @@ public final class Bench implements PerfCommand {
     private static int compare(Path base, Path candidate) {
         BenchReport from = ResultFile.read(base);
         BenchReport to = ResultFile.read(candidate);
-        BenchComparison comparison = BenchComparison.of(from, to);
-        if (comparison.lines().isEmpty()) {
-            throw new UsageException("The two results have no figure in common.");
-        }
+        Comparison comparison = to.comparedWith(from);
         System.out.printf("base %s of %s%n", from.commit(), from.at());
         System.out.printf("candidate %s of %s%n%n", to.commit(), to.at());
         if (!from.machine().equals(to.machine())) {
@@ -110,7 +108,7 @@ public final class Bench implements PerfCommand {
                     from.machine(), to.machine());
         }
         System.out.print(comparison.table());
-        return comparison.anyWorse() ? 1 : 0;
+        return comparison.verdict() == Improvement.WORSE ? 1 : 0;
     }
 
     private int measure(Path root) throws IOException {

@@ -28,13 +28,13 @@ import com.rechain.dao.perf.bench.suite.vote.StreamsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.TallyBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.TallyReadBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.VotesBenchmark;
-import com.rechain.dao.perf.bench.text.Table;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.Target;
+import com.rechain.dao.perf.cli.Names;
 import com.rechain.dao.perf.cli.UsageException;
+import com.rechain.dao.perf.text.Table;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** All benchmarks, in the order in which they run. */
 final class Benchmarks {
@@ -46,8 +46,7 @@ final class Benchmarks {
                     new ListBenchmark(),
                     new MicrocacheBenchmark(),
                     new VotesBenchmark(),
-                    LogBenchmark.WHOLE_LOG,
-                    LogBenchmark.LABELS,
+                    new LogBenchmark(),
                     new SecretBenchmark(),
                     new LastMinuteBenchmark(),
                     new ShardsBenchmark(),
@@ -81,7 +80,12 @@ final class Benchmarks {
      * @throws UsageException when a name is unknown
      */
     static List<Benchmark> named(List<String> names) {
-        return names.isEmpty() ? ALL : names.stream().map(Benchmarks::named).toList();
+        return names.isEmpty()
+                ? ALL
+                : names.stream()
+                        .map(name ->
+                                Names.find("A row", name, ALL, row -> row.declaration().name()))
+                        .toList();
     }
 
     /** A table of the rows and their goals. */
@@ -96,18 +100,5 @@ final class Benchmarks {
             }
         }
         return table;
-    }
-
-    private static Benchmark named(String name) {
-        return ALL.stream()
-                .filter(row -> row.declaration().name().equals(name))
-                .findFirst()
-                .orElseThrow(() ->
-                        new UsageException(
-                                "There is no row '%s'; there are: %s.".formatted(name, names())));
-    }
-
-    private static String names() {
-        return ALL.stream().map(row -> row.declaration().name()).collect(Collectors.joining(", "));
     }
 }

@@ -4,7 +4,6 @@ import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.observe.ObservationWindow;
 import com.rechain.dao.perf.observe.Observer;
-import com.rechain.dao.perf.observe.Timeline;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.perf.workload.Workload;
 import com.rechain.dao.perf.workload.WorkloadSetup;
@@ -16,19 +15,11 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /** Measures the demand of each kind of request, one kind at a time and at a rate without queues. */
-final class DemandMeasurement {
+record DemandMeasurement(TemporaryPlatform platform, Workload workload) {
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final Duration MEASURED = Duration.ofSeconds(8);
     private static final Duration IDLE = Duration.ofSeconds(5);
     private static final double MIXED_RATE = 200;
-
-    private final TemporaryPlatform platform;
-    private final Workload workload;
-
-    private DemandMeasurement(TemporaryPlatform platform, Workload workload) {
-        this.platform = platform;
-        this.workload = workload;
-    }
 
     static ServiceDemands on(Path root) throws Exception {
         try (TemporaryPlatform platform = WorkloadSetup.platform(root)) {
@@ -40,8 +31,10 @@ final class DemandMeasurement {
         Map<String, Map<String, Double>> cpu = new TreeMap<>();
         Map<String, Map<String, Double>> held = new TreeMap<>();
         Map<String, Double> resident = new TreeMap<>();
-        load(MIXED_RATE, WARM_UP, workload::request);
-        ObservationWindow idle = idle();
+        OpenLoop.once(platform.gateway(), MIXED_RATE, WARM_UP, workload::request);
+        ObservationWindow idle =
+                Observer.during(
+                        platform, platform.folder("demands/idle"), () -> Thread.sleep(IDLE));
         for (RequestKind kind : RequestKind.values()) {
             ObservationWindow window = watch(kind);
             double requests = window.delta("gateway-1", "http_server_requests_seconds_count");
@@ -67,27 +60,13 @@ final class DemandMeasurement {
         return new ServiceDemands(Instant.now().toString(), cpu, held, resident);
     }
 
-    private ObservationWindow idle() throws Exception {
-        Path folder = platform.folder("demands").resolve("idle");
-        try (Observer _ = Observer.start(platform, folder)) {
-            Thread.sleep(IDLE);
-        }
-        return new ObservationWindow(Timeline.read(folder));
-    }
-
     private ObservationWindow watch(RequestKind kind) throws Exception {
         Path folder = platform.folder("demands").resolve(kind.text());
-        load(rate(kind), WARM_UP.dividedBy(2), request(kind));
-        try (Observer _ = Observer.start(platform, folder)) {
-            load(rate(kind), MEASURED, request(kind));
-        }
-        return new ObservationWindow(Timeline.read(folder));
-    }
-
-    private void load(double rate, Duration time, LongFunction<PlannedRequest> requests) {
-        try (OpenLoop load = new OpenLoop(platform.gateway())) {
-            load.run(rate, time, requests);
-        }
+        OpenLoop.once(platform.gateway(), rate(kind), WARM_UP.dividedBy(2), request(kind));
+        return Observer.during(
+                platform,
+                folder,
+                () -> OpenLoop.once(platform.gateway(), rate(kind), MEASURED, request(kind)));
     }
 
     /** A password check takes 25 ms, far longer than any other request. */

@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.capacity;
 
+import com.rechain.dao.perf.cli.JsonFile;
 import com.rechain.dao.perf.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What one request of each kind costs each process, by the service demand law: demand is
- * utilisation divided by throughput (Denning and Buzen, "The operational analysis of queueing
- * network models", 1978).
+ * The cost of one request of each kind by process, by the service demand law: demand is utilisation
+ * divided by throughput (Denning and Buzen, "The operational analysis of queueing network models",
+ * 1978).
  *
  * @param cpuMicros CPU time by kind of request and process
  * @param heldMillis time that a database connection is busy, by kind of request and service
@@ -26,11 +27,14 @@ record ServiceDemands(
      * @throws UsageException when the file is missing or incomplete
      */
     static ServiceDemands read(Path file) {
-        return DemandFiles.read(file, ServiceDemands.class, "./dao perf capacity --measure");
+        return JsonFile.readComplete(
+                file,
+                ServiceDemands.class,
+                "is missing, incomplete or damaged: ./dao perf capacity --measure creates it");
     }
 
     void write(Path file) throws IOException {
-        DemandFiles.write(file, this);
+        JsonFile.write(file, this);
     }
 
     /** CPU time of an average request of the mix, by process, in microseconds. */

@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.capacity;
 
 import com.rechain.dao.devstack.fleet.FleetSettings;
+import com.rechain.dao.perf.fault.CpuQuota;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.measure.CompilerTime;
@@ -8,8 +9,6 @@ import com.rechain.dao.perf.measure.WarmUp;
 import com.rechain.dao.perf.model.ScalabilityLaw;
 import com.rechain.dao.perf.observe.ObservationWindow;
 import com.rechain.dao.perf.observe.Observer;
-import com.rechain.dao.perf.observe.Timeline;
-import com.rechain.dao.perf.platform.CpuQuota;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.perf.workload.Workload;
 import com.rechain.dao.services.ServiceName;
@@ -79,10 +78,8 @@ record ThroughputKnee(
     private static double demand(TemporaryPlatform platform, Workload workload, int instances)
             throws Exception {
         Path folder = platform.folder("knee-%d-%d".formatted(instances, System.nanoTime()));
-        try (Observer _ = Observer.start(platform, folder)) {
-            load(platform, workload, WARM_RATE, STEP);
-        }
-        ObservationWindow window = new ObservationWindow(Timeline.read(folder));
+        ObservationWindow window =
+                Observer.during(platform, folder, () -> load(platform, workload, WARM_RATE, STEP));
         double cpu = 0;
         double requests = 0;
         for (String instance : window.sources(ServiceName.VOTING_SERVICE.text())) {
@@ -138,8 +135,6 @@ record ThroughputKnee(
 
     private static LoadResult load(
             TemporaryPlatform platform, Workload workload, double rate, Duration time) {
-        try (OpenLoop load = new OpenLoop(platform.gateway())) {
-            return load.run(rate, time, workload::myBallots);
-        }
+        return OpenLoop.once(platform.gateway(), rate, time, workload::myBallots);
     }
 }

@@ -1,12 +1,13 @@
 package com.rechain.dao.perf.capacity;
 
+import com.rechain.dao.perf.cli.JsonFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
 /**
- * What one page of a visit costs, with its share of votes, comments and streams. The row {@code
+ * The cost of one page of a visit, with its share of votes, comments and streams. The row {@code
  * visits} of the bench measures it.
  *
  * @param measuredOn the machine and the number of people
@@ -33,11 +34,14 @@ public record VisitCost(
      * @throws UsageException when the file is missing or incomplete
      */
     static VisitCost read(Path file) {
-        return DemandFiles.read(file, VisitCost.class, "./dao bench visits");
+        return JsonFile.readComplete(
+                file,
+                VisitCost.class,
+                "is missing, incomplete or damaged: ./dao bench visits creates it");
     }
 
     public void write(Path file) throws IOException {
-        DemandFiles.write(file, this);
+        JsonFile.write(file, this);
     }
 
     /**

@@ -1,12 +1,12 @@
 package com.rechain.dao.perf.chaos;
 
 import com.rechain.dao.devstack.launch.Await;
-import com.rechain.dao.perf.chaos.fault.Testbed;
 import com.rechain.dao.perf.check.reconcile.DatabaseLedger;
 import com.rechain.dao.perf.check.reconcile.EventLog;
 import com.rechain.dao.perf.check.reconcile.Intent;
 import com.rechain.dao.perf.check.reconcile.IntentComparison;
 import com.rechain.dao.perf.check.reconcile.IntentComparison.Findings;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.tally.verify.VerifyMain;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,12 +34,12 @@ record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
             """;
     private static final String LOGGED = "SELECT COUNT(*) = 0 FROM voting.log_queue";
 
-    /** What was found of a round. It has passed if there are no problems. */
+    /** The findings of a round. It has passed if there are no problems. */
     record Verdict(Round round, Findings findings, List<String> problems) {
         Object[] cells() {
             Voters voters = round.voters();
             return new Object[] {
-                round.fault() + " " + round.fault().description(),
+                round.fault(),
                 Integer.toString(voters.operations()),
                 Long.toString(voters.intents().stream().filter(Intent::acknowledged).count()),
                 Integer.toString(findings.lost()),
@@ -86,14 +86,14 @@ record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
                         .filter(Intent::acknowledged)
                         .findFirst()
                         .orElseThrow();
-        Testbed.execute(
-                testbed.primary(),
-                "DELETE FROM voting.ballot_revision WHERE reason = '" + victim.key() + "'");
+        Sql.on(testbed.primary())
+                .execute(
+                        "DELETE FROM voting.ballot_revision WHERE reason = '" + victim.key() + "'");
     }
 
     /**
-     * What {@code ./dao verify} prints if it objects. The log must continue the one from before the
-     * fault.
+     * The output of {@code ./dao verify} if it objects. The log must continue the one from before
+     * the fault.
      */
     private List<String> verify(Round round) throws IOException, InterruptedException {
         Path checkpoint =

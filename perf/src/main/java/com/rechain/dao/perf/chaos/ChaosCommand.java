@@ -1,20 +1,19 @@
 package com.rechain.dao.perf.chaos;
 
 import com.rechain.dao.devstack.client.SignedIn;
-import com.rechain.dao.perf.bench.text.Table;
-import com.rechain.dao.perf.chaos.fault.Fault;
-import com.rechain.dao.perf.chaos.fault.Testbed;
 import com.rechain.dao.perf.check.reconcile.EventLog;
 import com.rechain.dao.perf.cli.CommandLines;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.text.Table;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
@@ -31,6 +30,7 @@ public final class ChaosCommand implements PerfCommand {
             names = "--fault",
             paramLabel = "<fault>",
             split = ",",
+            converter = FaultName.class,
             description = "By default all: ${COMPLETION-CANDIDATES}")
     private List<Fault> faults = List.of();
 
@@ -79,9 +79,9 @@ public final class ChaosCommand implements PerfCommand {
 
     @Override
     public int run(Path root) throws Exception {
-        if (faults().contains(Fault.F14) && !System.getProperty("user.name").equals("root")) {
+        if (faults().contains(Fault.DISK_FULL) && !System.getProperty("user.name").equals("root")) {
             throw new UsageException(
-                    "F14 mounts a small disk, which needs root. Name the other faults with --fault.");
+                    "disk-full mounts a small disk, which needs root. Name the other faults with --fault.");
         }
         System.out.printf("Seed %d. Starting a platform.%n", seed);
         try (Testbed testbed = Testbed.start(root)) {
@@ -103,7 +103,7 @@ public final class ChaosCommand implements PerfCommand {
         Round.Plan plan = new Round.Plan(seed, Duration.ofSeconds(seconds), rate);
         List<Round> rounds = new ArrayList<>();
         for (Fault fault : faults()) {
-            System.out.printf("%s: %s%n", fault, fault.description());
+            System.out.printf("Injecting %s.%n", fault);
             rounds.add(Round.run(fault, plan, testbed, space, members));
         }
         return rounds;
@@ -133,5 +133,12 @@ public final class ChaosCommand implements PerfCommand {
                         ? "OK: every acknowledged vote is stored once, and verifies."
                         : "FAILED. To repeat it: --seed " + seed);
         return problems.isEmpty() ? 0 : 1;
+    }
+
+    static final class FaultName implements ITypeConverter<Fault> {
+        @Override
+        public Fault convert(String name) {
+            return Fault.named(name);
+        }
     }
 }

@@ -2,13 +2,12 @@ package com.rechain.dao.perf.chaos;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.SignedIn;
-import com.rechain.dao.perf.chaos.fault.Fault;
-import com.rechain.dao.perf.chaos.fault.Testbed;
 import com.rechain.dao.perf.platform.Space;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -29,7 +28,7 @@ record Round(
         Optional<Duration> recovery) {
     private static final Duration WARM_UP = Duration.ofSeconds(30);
 
-    /** What all rounds of a run share. */
+    /** The settings that all rounds of a run share. */
     record Plan(long seed, Duration length, int rate) {}
 
     static Round run(Fault fault, Plan plan, Testbed testbed, Space space, List<SignedIn> members)
@@ -43,12 +42,9 @@ record Round(
                             .plus(WARM_UP)
                             .plus(plan.length())
                             .plus(fault.patience());
-            UUID proposal =
-                    space.openProposals(
-                                    1,
-                                    _ -> space.owner(),
-                                    _ -> space.draft("A vote under " + fault, endsAt.toString()))
-                            .getFirst();
+            Map<String, Object> draft = space.draft("A vote under " + fault);
+            draft.put("endsAt", endsAt.toString());
+            UUID proposal = space.openProposals(1, _ -> space.owner(), _ -> draft).getFirst();
             try (Voters voters = new Voters(anonymous, proposal, plan.rate())) {
                 voters.start(members, random);
                 voters.awaitCalm(Instant.now().plus(WARM_UP));

@@ -1,13 +1,12 @@
 package com.rechain.dao.perf.check;
 
 import com.rechain.dao.perf.check.BoxPages.Box;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.record.RecordedBallot;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -23,41 +22,34 @@ final class BallotChecks {
             FROM ballot_revision WHERE proposal_id IN %s\
             """;
 
-    private final Connection voting;
+    private final Sql voting;
     private final CheckResult receipts =
             new CheckResult("every recorded ballot has the correct hash and receipt");
 
-    BallotChecks(Connection voting) {
+    BallotChecks(Sql voting) {
         this.voting = voting;
     }
 
-    CheckResult run() throws SQLException {
+    CheckResult run() {
         new BoxPages(voting)
-                .pages(boxes -> {
-                    List<UUID> ids = List.copyOf(boxes.keySet());
-                    StreamingQuery.each(
-                            voting,
-                            REVISIONS.formatted(StreamingQuery.list(ids.size())),
-                            ids,
-                            row -> check(row, boxes));
-                });
+                .pages(boxes -> voting.eachIn(REVISIONS, boxes.keySet(), row -> check(row, boxes)));
         return receipts;
     }
 
     private void check(ResultSet row, Map<UUID, Box> boxes) throws SQLException {
-        UUID proposal = StreamingQuery.id(row, 1);
+        UUID proposal = Columns.id(row, 1);
         String reason = row.getString(6);
         RecordedBallot ballot =
                 new RecordedBallot(
                         proposal,
-                        StreamingQuery.id(row, 2),
+                        Columns.id(row, 2),
                         row.getInt(3),
                         row.getString(4),
                         reason == null ? null : Sha256.hex(reason),
-                        StreamingQuery.number(row, 5),
+                        Columns.number(row, 5),
                         Objects.requireNonNull(boxes.get(proposal)).rulesHash(),
                         HexFormat.of().formatHex(row.getBytes(7)),
-                        Objects.requireNonNull(StreamingQuery.time(row, 8)));
+                        Objects.requireNonNull(Columns.time(row, 8)));
         String hash = ballot.hash();
         boolean same =
                 hash.equals(HexFormat.of().formatHex(row.getBytes(9)))

@@ -1,12 +1,12 @@
 package com.rechain.dao.perf.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the ballot boxes in pages, so that the votes of a page can be queried together. */
@@ -29,10 +31,10 @@ final class BoxPages {
             """
                     .formatted(PAGE);
 
-    private final Connection voting;
+    private final Sql voting;
     private final Map<String, Rules> parsed = new HashMap<>();
 
-    BoxPages(Connection voting) {
+    BoxPages(Sql voting) {
         this.voting = voting;
     }
 
@@ -49,7 +51,6 @@ final class BoxPages {
             String state,
             @Nullable String outcome,
             boolean delegated) {
-
         VotingSystem system() {
             return VotingSystem.of(rules.system());
         }
@@ -64,30 +65,12 @@ final class BoxPages {
         }
     }
 
-    /** Processes a page of boxes, by id. */
-    interface Consumer {
-        void take(Map<UUID, Box> page) throws SQLException;
-    }
-
-    void pages(Consumer taker) throws SQLException {
-        UUID after = new UUID(0, 0);
-        while (true) {
-            Map<UUID, Box> page = new HashMap<>();
-            List<UUID> last = new ArrayList<>(List.of(after));
-            StreamingQuery.each(
-                    voting,
-                    SELECT,
-                    List.of(after),
-                    row -> {
-                        Box box = box(row);
-                        page.put(box.id(), box);
-                        last.set(0, box.id());
-                    });
-            if (page.isEmpty()) {
-                return;
-            }
-            taker.take(page);
-            after = last.getFirst();
+    /** Hands over one page after the other, with its boxes by id. */
+    void pages(Consumer<Map<UUID, Box>> taker) {
+        List<Box> page = voting.list(SELECT, this::box, new UUID(0, 0));
+        while (!page.isEmpty()) {
+            taker.accept(page.stream().collect(Collectors.toMap(Box::id, box -> box)));
+            page = voting.list(SELECT, this::box, page.getLast().id());
         }
     }
 
@@ -98,14 +81,14 @@ final class BoxPages {
                 .orElseThrow()
                 .forEach(text -> choices.add(text.asText()));
         return new Box(
-                StreamingQuery.id(row, 1),
-                StreamingQuery.id(row, 2),
+                Columns.id(row, 1),
+                Columns.id(row, 2),
                 choices,
                 parsed.computeIfAbsent(rules, text -> Rules.parse(text).orElseThrow()),
                 row.getString(5),
-                Objects.requireNonNull(StreamingQuery.time(row, 6)),
-                Objects.requireNonNull(StreamingQuery.time(row, 7)),
-                Objects.requireNonNull(StreamingQuery.time(row, 8)),
+                Objects.requireNonNull(Columns.time(row, 6)),
+                Objects.requireNonNull(Columns.time(row, 7)),
+                Objects.requireNonNull(Columns.time(row, 8)),
                 row.getString(9),
                 row.getString(10),
                 row.getBoolean(11));

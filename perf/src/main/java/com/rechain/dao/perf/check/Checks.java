@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.check;
 
 import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.services.Schema;
 import java.io.PrintStream;
 import java.sql.Connection;
@@ -9,22 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs all checks on snapshots of the primary, then compares them with what the gateway shows. */
-public final class Checks {
-    private final PlatformDatabases target;
-    private final PrintStream out;
-
-    public Checks(PlatformDatabases target, PrintStream out) {
-        this.target = target;
-        this.out = out;
-    }
+public record Checks(PlatformDatabases target, PrintStream out) {
 
     /** Runs all checks and prints one line for each; true if all pass. */
     public boolean run() throws SQLException {
         long started = System.nanoTime();
         List<CheckResult> all = new ArrayList<>();
-        try (Connection users = snapshot(Schema.USERS);
-                Connection proposals = snapshot(Schema.PROPOSALS);
-                Connection voting = snapshot(Schema.VOTING)) {
+        try (Connection ofUsers = target.primary(Schema.USERS);
+                Connection ofProposals = target.primary(Schema.PROPOSALS);
+                Connection ofVoting = target.primary(Schema.VOTING)) {
+            Sql users = snapshot(ofUsers);
+            Sql proposals = snapshot(ofProposals);
+            Sql voting = snapshot(ofVoting);
             all.addAll(RowChecks.users(users));
             all.addAll(RowChecks.proposals(proposals));
             all.addAll(RowChecks.voting(voting));
@@ -44,9 +41,11 @@ public final class Checks {
         return holds;
     }
 
-    private Connection snapshot(Schema schema) throws SQLException {
-        Connection connection = target.primary(schema);
-        StreamingQuery.snapshot(connection);
-        return connection;
+    /** Starts a transaction in which all reads see the same snapshot. */
+    private static Sql snapshot(Connection connection) {
+        Sql sql = Sql.on(connection);
+        sql.execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+        sql.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY");
+        return sql;
     }
 }

@@ -1,18 +1,18 @@
 package com.rechain.dao.perf.check;
 
-import java.sql.Connection;
-import java.sql.SQLException;
+import com.rechain.dao.perf.platform.Sql;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 
 /**
  * Checks that copies of spaces, proposals and outcomes in one service match the service that owns
  * them.
  */
-final class CrossServiceChecks {
+record CrossServiceChecks(Sql users, Sql proposals, Sql voting) {
     private static final String PUBLISHED =
             """
             SELECT id, CONCAT_WS(' ', rules_hash, starts_at, ends_at, COALESCE(NULLIF(outcome, 'HELD'), '')) FROM proposal
@@ -24,21 +24,11 @@ final class CrossServiceChecks {
             WHERE proposal_id IN %s\
             """;
 
-    private final Connection users;
-    private final Connection proposals;
-    private final Connection voting;
-
-    CrossServiceChecks(Connection users, Connection proposals, Connection voting) {
-        this.users = users;
-        this.proposals = proposals;
-        this.voting = voting;
-    }
-
-    List<CheckResult> run() throws SQLException {
+    List<CheckResult> run() {
         return List.of(spaces(), boxes());
     }
 
-    private CheckResult spaces() throws SQLException {
+    private CheckResult spaces() {
         CheckResult result =
                 new CheckResult(
                         "proposal-service and voting-service have the spaces of user-service");
@@ -58,41 +48,28 @@ final class CrossServiceChecks {
         return result;
     }
 
-    private CheckResult boxes() throws SQLException {
+    private CheckResult boxes() {
         CheckResult result =
                 new CheckResult(
                         "every published proposal has a ballot box with the same rules, times and"
                                 + " outcome");
         UUID after = new UUID(0, 0);
         while (true) {
-            Map<UUID, String> page = texts(proposals, PUBLISHED, List.of(after));
+            Map<UUID, String> page = texts(proposals, PUBLISHED, after);
             if (page.isEmpty()) {
                 return result;
             }
-            List<UUID> ids = List.copyOf(page.keySet());
-            Map<UUID, String> boxes =
-                    texts(voting, BOXES.formatted(StreamingQuery.list(ids.size())), ids);
+            Map<UUID, String> boxes = new HashMap<>();
+            voting.eachIn(
+                    BOXES, page.keySet(), row -> boxes.put(Columns.id(row, 1), row.getString(2)));
             page.forEach((id, text) -> result.equal(id, text, boxes.getOrDefault(id, "no box")));
-            after =
-                    Objects.requireNonNull(
-                            ids.stream()
-                                    .max((a, b) -> a.toString().compareTo(b.toString()))
-                                    .orElse(null));
+            after = Collections.max(page.keySet(), Comparator.comparing(UUID::toString));
         }
     }
 
-    private static Map<UUID, String> texts(Connection connection, String sql) throws SQLException {
-        return texts(connection, sql, List.of());
-    }
-
-    private static Map<UUID, String> texts(Connection connection, String sql, List<UUID> ids)
-            throws SQLException {
+    private static Map<UUID, String> texts(Sql schema, String sql, UUID... ids) {
         Map<UUID, String> texts = new HashMap<>();
-        StreamingQuery.each(
-                connection,
-                sql,
-                ids,
-                row -> texts.put(StreamingQuery.id(row, 1), row.getString(2)));
+        schema.each(sql, List.of(ids), row -> texts.put(Columns.id(row, 1), row.getString(2)));
         return texts;
     }
 }

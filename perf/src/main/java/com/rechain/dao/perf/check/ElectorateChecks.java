@@ -1,19 +1,16 @@
 package com.rechain.dao.perf.check;
 
 import com.rechain.dao.perf.check.BoxPages.Box;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.record.EligibleVoter;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -52,8 +49,8 @@ final class ElectorateChecks {
     /** Own weight is only checked for a sample: one entry in 1,000. */
     private static final int ENTRIES_PER_CHECK = 1_000;
 
-    private final Connection users;
-    private final Connection voting;
+    private final Sql users;
+    private final Sql voting;
     private final CheckResult roots =
             new CheckResult("every electorate's root, size and weight match its entries");
     private final CheckResult sources =
@@ -61,12 +58,12 @@ final class ElectorateChecks {
     private final CheckResult ledger =
             new CheckResult("own weights match the ledger at that time (one in 1,000)");
 
-    ElectorateChecks(Connection users, Connection voting) {
+    ElectorateChecks(Sql users, Sql voting) {
         this.users = users;
         this.voting = voting;
     }
 
-    List<CheckResult> run() throws SQLException {
+    List<CheckResult> run() {
         new BoxPages(voting).pages(this::check);
         return List.of(roots, sources, ledger);
     }
@@ -74,22 +71,21 @@ final class ElectorateChecks {
     private record Ready(
             UUID id, UUID spaceId, Instant at, long voters, BigInteger total, String root) {}
 
-    private void check(Map<UUID, Box> boxes) throws SQLException {
+    private void check(Map<UUID, Box> boxes) {
         Map<UUID, Ready> ready = new HashMap<>();
         List<UUID> ids = List.copyOf(boxes.keySet());
-        StreamingQuery.each(
-                voting,
-                READY.formatted(StreamingQuery.list(ids.size())),
+        voting.eachIn(
+                READY,
                 ids,
                 row ->
                         ready.put(
-                                StreamingQuery.id(row, 1),
+                                Columns.id(row, 1),
                                 new Ready(
-                                        StreamingQuery.id(row, 1),
-                                        StreamingQuery.id(row, 2),
-                                        Objects.requireNonNull(StreamingQuery.time(row, 3)),
+                                        Columns.id(row, 1),
+                                        Columns.id(row, 2),
+                                        Objects.requireNonNull(Columns.time(row, 3)),
                                         row.getLong(4),
-                                        StreamingQuery.number(row, 5),
+                                        Columns.number(row, 5),
                                         HexFormat.of().formatHex(row.getBytes(6)))));
         for (Ready electorate : ready.values()) {
             boolean delegated = Objects.requireNonNull(boxes.get(electorate.id())).delegated();
@@ -112,34 +108,32 @@ final class ElectorateChecks {
         }
     }
 
-    private Map<UUID, Received> received(UUID proposal) throws SQLException {
+    private Map<UUID, Received> received(UUID proposal) {
         Map<UUID, Received> received = new HashMap<>();
-        StreamingQuery.each(
-                voting,
+        voting.each(
                 FLOWS,
                 List.of(proposal),
                 row -> {
-                    BigInteger amount = StreamingQuery.number(row, 3);
+                    BigInteger amount = Columns.number(row, 3);
                     String canonical =
                             "{\"amount\":\"%s\",\"ownerId\":\"%s\",\"path\":%s}"
                                     .formatted(
                                             amount,
-                                            StreamingQuery.id(row, 2),
+                                            Columns.id(row, 2),
                                             CanonicalJson.text(
                                                     StrictJson.parse(row.getString(4))
                                                             .orElseThrow()));
-                    received.computeIfAbsent(StreamingQuery.id(row, 1), _ -> new Received())
+                    received.computeIfAbsent(Columns.id(row, 1), _ -> new Received())
                             .add(canonical, amount);
                 });
         return received;
     }
 
-    private void check(Ready electorate, Map<UUID, Received> received) throws SQLException {
+    private void check(Ready electorate, Map<UUID, Received> received) {
         MerkleTree tree = new MerkleTree();
         BigInteger[] total = {BigInteger.ZERO};
         Map<UUID, BigInteger> sampled = new HashMap<>();
-        StreamingQuery.each(
-                voting,
+        voting.each(
                 ENTRIES,
                 List.of(electorate.id()),
                 row -> {
@@ -151,18 +145,13 @@ final class ElectorateChecks {
                         sampled.put(voter.voterId(), voter.ownWeight());
                     }
                 });
-        StreamingQuery.each(
-                voting,
+        voting.each(
                 INVITEES,
                 List.of(electorate.id()),
                 row -> {
-                    BigInteger weight = StreamingQuery.number(row, 2);
+                    BigInteger weight = Columns.number(row, 2);
                     tree.append(
-                            new EligibleVoter(
-                                            StreamingQuery.id(row, 1),
-                                            weight,
-                                            BigInteger.ZERO,
-                                            null)
+                            new EligibleVoter(Columns.id(row, 1), weight, BigInteger.ZERO, null)
                                     .leafHash());
                     total[0] = total[0].add(weight);
                 });
@@ -189,20 +178,22 @@ final class ElectorateChecks {
     private static EligibleVoter voter(ResultSet row) throws SQLException {
         byte[] root = row.getBytes(4);
         return new EligibleVoter(
-                StreamingQuery.id(row, 1),
-                StreamingQuery.number(row, 2),
-                StreamingQuery.number(row, 3),
+                Columns.id(row, 1),
+                Columns.number(row, 2),
+                Columns.number(row, 3),
                 root == null ? null : HexFormat.of().formatHex(root));
     }
 
-    private BigInteger weightOnLedger(Ready electorate, UUID voter) throws SQLException {
-        try (PreparedStatement select = users.prepareStatement(LEDGER)) {
-            select.setBytes(1, StreamingQuery.bytes(electorate.spaceId()));
-            select.setBytes(2, StreamingQuery.bytes(voter));
-            select.setObject(3, LocalDateTime.ofInstant(electorate.at(), ZoneOffset.UTC));
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() ? StreamingQuery.number(row, 1) : BigInteger.ZERO;
-            }
-        }
+    private BigInteger weightOnLedger(Ready electorate, UUID voter) {
+        return users
+                .list(
+                        LEDGER,
+                        row -> Columns.number(row, 1),
+                        electorate.spaceId(),
+                        voter,
+                        electorate.at())
+                .stream()
+                .findFirst()
+                .orElse(BigInteger.ZERO);
     }
 }

@@ -2,10 +2,8 @@ package com.rechain.dao.perf.check;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
-import java.sql.Connection;
-import java.sql.SQLException;
+import com.rechain.dao.perf.platform.Sql;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -15,7 +13,8 @@ import java.util.concurrent.locks.LockSupport;
  * of their entries.
  */
 final class GatewayChecks {
-    private static final long MAX_STALE_NANOS = Duration.ofSeconds(60).toNanos();
+
+    private static final Duration MAX_STALE = Duration.ofSeconds(60);
     private static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
     private static final String NEWEST =
             """
@@ -26,21 +25,19 @@ final class GatewayChecks {
             "SELECT COUNT(*), COALESCE(SUM(weight), 0) FROM ballot WHERE proposal_id = ? AND weight > 0";
 
     private final ApiClient anonymous;
-    private final Connection proposals;
-    private final Connection voting;
+    private final Sql proposals;
+    private final Sql voting;
     private final CheckResult shown =
             new CheckResult("the gateway lists the newest proposals with the correct tallies");
 
-    GatewayChecks(ApiClient anonymous, Connection proposals, Connection voting) {
+    GatewayChecks(ApiClient anonymous, Sql proposals, Sql voting) {
         this.anonymous = anonymous;
         this.proposals = proposals;
         this.voting = voting;
     }
 
-    CheckResult run() throws SQLException {
-        List<UUID> newest = new ArrayList<>();
-        StreamingQuery.each(proposals, NEWEST, row -> newest.add(StreamingQuery.id(row, 1)));
-        for (UUID id : newest) {
+    CheckResult run() {
+        for (UUID id : proposals.list(NEWEST, row -> Columns.id(row, 1))) {
             list(id);
             tally(id);
         }
@@ -48,7 +45,7 @@ final class GatewayChecks {
     }
 
     private void list(UUID id) {
-        long deadline = System.nanoTime() + MAX_STALE_NANOS;
+        long deadline = System.nanoTime() + MAX_STALE.toNanos();
         while (!isListed(id)) {
             if (System.nanoTime() > deadline) {
                 shown.broken("the list lacks " + id);
@@ -64,16 +61,15 @@ final class GatewayChecks {
         return list.succeeded() && list.body().contains(id.toString());
     }
 
-    private void tally(UUID id) throws SQLException {
+    private void tally(UUID id) {
         Reply tally = anonymous.get("/api/v1/proposals/" + id + "/tally");
-        StreamingQuery.each(
-                voting,
+        voting.each(
                 CAST,
                 List.of(id),
                 row ->
                         shown.equal(
                                 id,
-                                row.getLong(1) + " ballots of " + StreamingQuery.number(row, 2),
+                                row.getLong(1) + " ballots of " + Columns.number(row, 2),
                                 tally.json().path("ballots").asLong()
                                         + " ballots of "
                                         + tally.text("weight")));

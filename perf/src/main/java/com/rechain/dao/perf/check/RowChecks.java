@@ -1,14 +1,13 @@
 package com.rechain.dao.perf.check;
 
-import java.sql.Connection;
-import java.sql.SQLException;
+import com.rechain.dao.perf.platform.Sql;
 import java.util.List;
 
 /** Checks that need one statement in one schema. */
 final class RowChecks {
     private RowChecks() {}
 
-    static List<CheckResult> users(Connection users) throws SQLException {
+    static List<CheckResult> users(Sql users) {
         return List.of(
                 check(
                         users,
@@ -46,7 +45,7 @@ final class RowChecks {
                         """));
     }
 
-    static List<CheckResult> proposals(Connection proposals) throws SQLException {
+    static List<CheckResult> proposals(Sql proposals) {
         return List.of(
                 check(
                         proposals,
@@ -77,7 +76,7 @@ final class RowChecks {
                         """));
     }
 
-    static List<CheckResult> voting(Connection voting) throws SQLException {
+    static List<CheckResult> voting(Sql voting) {
         return List.of(
                 check(
                         voting,
@@ -100,12 +99,10 @@ final class RowChecks {
                         """));
     }
 
-    private static CheckResult check(
-            Connection connection, String claim, String table, String broken) throws SQLException {
+    private static CheckResult check(Sql schema, String claim, String table, String broken) {
         CheckResult result = new CheckResult(claim);
-        StreamingQuery.each(
-                connection, "SELECT COUNT(*) FROM " + table, row -> result.looked(row.getLong(1)));
-        StreamingQuery.each(connection, broken, row -> result.broken(row.getString(1)));
+        result.looked(schema.number("SELECT COUNT(*) FROM " + table));
+        schema.each(broken, row -> result.broken(row.getString(1)));
         return result;
     }
 }

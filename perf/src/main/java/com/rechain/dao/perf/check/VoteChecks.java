@@ -1,15 +1,18 @@
 package com.rechain.dao.perf.check;
 
 import com.rechain.dao.perf.check.BoxPages.Box;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.record.CertifiedResult;
 import java.math.BigInteger;
-import java.sql.Connection;
-import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,43 +41,51 @@ final class VoteChecks {
             JOIN ballot b ON b.proposal_id = f.proposal_id AND b.voter_id = f.target_id
             WHERE f.proposal_id IN %s AND f.overridden_by IS NULL GROUP BY f.proposal_id\
             """;
+    private static final String PROXY_BALLOTS =
+            """
+            SELECT f.proposal_id, COUNT(DISTINCT f.target_id) FROM electorate_flow f
+            JOIN electorate e ON e.proposal_id = f.proposal_id AND e.proxies > 0
+            JOIN ballot b ON b.proposal_id = f.proposal_id AND b.voter_id = f.target_id
+            JOIN electorate_entry v ON v.proposal_id = f.proposal_id AND v.voter_id = f.target_id AND v.own_weight = 0
+            WHERE f.proposal_id IN %s AND f.overridden_by IS NULL GROUP BY f.proposal_id\
+            """;
+    private static final String WITHDRAWALS =
+            "SELECT proposal_id, document FROM log_record WHERE proposal_id IN %s AND kind = 'CANDIDATE_WITHDRAWN'";
     private static final String RESULTS =
             """
-            SELECT r.proposal_id, r.outcome, r.document, r.result_hash, e.total_weight, e.voters, e.merkle_root
+            SELECT r.proposal_id, r.outcome, r.document, r.result_hash, e.total_weight, e.voters - e.proxies, e.merkle_root
             FROM result r JOIN electorate e ON e.proposal_id = r.proposal_id WHERE r.proposal_id IN %s\
             """;
 
-    private final Connection voting;
+    private final Sql voting;
     private final CheckResult counters =
             new CheckResult("the counters of every vote equal a recount");
     private final CheckResult results =
             new CheckResult("every certified result matches its ballots, rules and electorate");
     private final CheckResult closed = new CheckResult("every closed box has a result");
 
-    VoteChecks(Connection voting) {
+    VoteChecks(Sql voting) {
         this.voting = voting;
     }
 
-    List<CheckResult> run() throws SQLException {
+    List<CheckResult> run() {
         new BoxPages(voting).pages(this::check);
         return List.of(counters, results, closed);
     }
 
-    private void check(Map<UUID, Box> boxes) throws SQLException {
+    private void check(Map<UUID, Box> boxes) {
         List<UUID> ids = List.copyOf(boxes.keySet());
-        String in = StreamingQuery.list(ids.size());
         Map<UUID, Tally> recount = new HashMap<>();
         Map<UUID, Count> turnout = new HashMap<>();
         boxes.forEach((id, box) -> recount.put(id, box.system().emptyTally(box.choices().size())));
-        StreamingQuery.each(
-                voting,
-                BALLOTS.formatted(in),
+        voting.eachIn(
+                BALLOTS,
                 ids,
                 row -> {
-                    UUID id = StreamingQuery.id(row, 1);
+                    UUID id = Columns.id(row, 1);
                     long ballots = row.getLong(4);
                     BigInteger weight =
-                            StreamingQuery.number(row, 3).multiply(BigInteger.valueOf(ballots));
+                            Columns.number(row, 3).multiply(BigInteger.valueOf(ballots));
                     Box box = Objects.requireNonNull(boxes.get(id));
                     Count count = new Count(weight, ballots);
                     if (box.rules().isSecret()) {
@@ -84,7 +95,7 @@ final class VoteChecks {
                                 .add(box.choice(row.getString(2)), count);
                     }
                 });
-        Map<UUID, Map<String, Count>> running = running(in, ids);
+        Map<UUID, Map<String, Count>> running = running(ids);
         recount.forEach((id, tally) -> {
             Map<String, Count> stored = running.getOrDefault(id, Map.of());
             if (turnout.containsKey(id)) {
@@ -93,51 +104,45 @@ final class VoteChecks {
                 counters.equal(id, tally.counters(), stored);
             }
         });
-        results(boxes, recount, in, ids);
+        results(boxes, recount, ids);
     }
 
-    private Map<UUID, Map<String, Count>> running(String in, List<UUID> ids) throws SQLException {
+    private Map<UUID, Map<String, Count>> running(List<UUID> ids) {
         Map<UUID, Map<String, Count>> running = new HashMap<>();
-        StreamingQuery.each(
-                voting,
-                COUNTERS.formatted(in),
+        voting.eachIn(
+                COUNTERS,
                 ids,
                 row -> {
-                    Count count = new Count(StreamingQuery.number(row, 3), row.getLong(4));
+                    Count count = new Count(Columns.number(row, 3), row.getLong(4));
                     if (!count.isZero()) {
-                        running.computeIfAbsent(StreamingQuery.id(row, 1), _ -> new HashMap<>())
+                        running.computeIfAbsent(Columns.id(row, 1), _ -> new HashMap<>())
                                 .put(row.getString(2), count);
                     }
                 });
         return running;
     }
 
-    private void results(Map<UUID, Box> boxes, Map<UUID, Tally> recount, String in, List<UUID> ids)
-            throws SQLException {
-        Map<UUID, Long> represented = new HashMap<>();
-        StreamingQuery.each(
-                voting,
-                REPRESENTED.formatted(in),
-                ids,
-                row -> represented.put(StreamingQuery.id(row, 1), row.getLong(2)));
+    private void results(Map<UUID, Box> boxes, Map<UUID, Tally> recount, List<UUID> ids) {
+        Map<UUID, Long> represented = counts(REPRESENTED, ids);
+        Map<UUID, Long> proxyBallots = counts(PROXY_BALLOTS, ids);
+        Map<UUID, List<Integer>> withdrawn = withdrawn(ids);
         Map<UUID, String> outcomes = new HashMap<>();
-        StreamingQuery.each(
-                voting,
-                RESULTS.formatted(in),
+        voting.eachIn(
+                RESULTS,
                 ids,
                 row -> {
-                    UUID id = StreamingQuery.id(row, 1);
+                    UUID id = Columns.id(row, 1);
                     Box box = Objects.requireNonNull(boxes.get(id));
                     results.equal(id, Sha256.hex(row.getString(3)), row.getString(4));
                     outcomes.put(id, row.getString(2));
                     if (box.rules().isSecret()) {
                         return;
                     }
-                    Eligible eligible =
-                            new Eligible(
-                                    StreamingQuery.number(row, 5),
-                                    row.getLong(6),
-                                    represented.getOrDefault(id, 0L));
+                    Eligibility eligible =
+                            new Eligible(Columns.number(row, 5), row.getLong(6))
+                                    .withRepresented(represented.getOrDefault(id, 0L))
+                                    .withProxyBallots(proxyBallots.getOrDefault(id, 0L))
+                                    .withWithdrawn(withdrawn.getOrDefault(id, List.of()));
                     Tally tally = Objects.requireNonNull(recount.get(id));
                     Decision decision =
                             box.system().decide(tally, box.choices().size(), box.rules(), eligible);
@@ -153,7 +158,26 @@ final class VoteChecks {
                                 outcomes.getOrDefault(box.id(), "no result")));
     }
 
-    private static String document(Box box, Eligible eligible, String root, Decision decision) {
+    private Map<UUID, Long> counts(String sql, List<UUID> ids) {
+        Map<UUID, Long> counts = new HashMap<>();
+        voting.eachIn(sql, ids, row -> counts.put(Columns.id(row, 1), row.getLong(2)));
+        return counts;
+    }
+
+    private Map<UUID, List<Integer>> withdrawn(List<UUID> ids) {
+        Map<UUID, List<Integer>> all = new HashMap<>();
+        voting.eachIn(
+                WITHDRAWALS,
+                ids,
+                row -> {
+                    int choice =
+                            StrictJson.parse(row.getString(2)).orElseThrow().path("choice").asInt();
+                    all.computeIfAbsent(Columns.id(row, 1), _ -> new ArrayList<>()).add(choice);
+                });
+        return all;
+    }
+
+    private static String document(Box box, Eligibility eligible, String root, Decision decision) {
         return new CertifiedResult(
                         box.id(),
                         box.spaceId(),
@@ -162,6 +186,6 @@ final class VoteChecks {
                         box.startsAt(),
                         box.endsAt(),
                         box.scheduledEnd())
-                .document(eligible, root, decision);
+                .document(eligible, root, Ruling.counted(decision));
     }
 }

@@ -5,6 +5,7 @@ import com.rechain.dao.perf.check.CheckCommand;
 import com.rechain.dao.perf.diagnose.DiagnoseCommand;
 import com.rechain.dao.perf.lab.RunCommand;
 import com.rechain.dao.perf.lab.page.ReportCommand;
+import com.rechain.dao.perf.plant.PlantCommand;
 import com.rechain.dao.perf.pools.PoolsCommand;
 import com.rechain.dao.perf.queries.QueriesCommand;
 import com.rechain.dao.perf.seed.SeedCommand;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Command;
             CapacityCommand.class,
             CheckCommand.class,
             DiagnoseCommand.class,
-            FaultCommandLoader.class,
+            PlantCommand.class,
             PoolsCommand.class,
             QueriesCommand.class,
             ReportCommand.class,

@@ -5,23 +5,15 @@ import com.rechain.dao.perf.diagnose.cause.Explanations;
 import com.rechain.dao.perf.diagnose.cause.Finding;
 import com.rechain.dao.perf.diagnose.figure.FigureComparison;
 import com.rechain.dao.perf.diagnose.figure.Figures;
-import com.rechain.dao.perf.diagnose.rule.AllocationRule;
+import com.rechain.dao.perf.diagnose.rule.ApplicationRules;
 import com.rechain.dao.perf.diagnose.rule.CacheRule;
-import com.rechain.dao.perf.diagnose.rule.ConsumerRule;
-import com.rechain.dao.perf.diagnose.rule.CpuQuotaRule;
-import com.rechain.dao.perf.diagnose.rule.CpuRule;
+import com.rechain.dao.perf.diagnose.rule.DatabaseRules;
 import com.rechain.dao.perf.diagnose.rule.DigestRule;
+import com.rechain.dao.perf.diagnose.rule.InfrastructureRules;
 import com.rechain.dao.perf.diagnose.rule.InstanceRule;
-import com.rechain.dao.perf.diagnose.rule.LeakRule;
 import com.rechain.dao.perf.diagnose.rule.MachineRule;
-import com.rechain.dao.perf.diagnose.rule.MissingIndexRule;
-import com.rechain.dao.perf.diagnose.rule.NetworkRule;
-import com.rechain.dao.perf.diagnose.rule.PoolRule;
 import com.rechain.dao.perf.diagnose.rule.RedisRule;
-import com.rechain.dao.perf.diagnose.rule.ReplicaRule;
-import com.rechain.dao.perf.diagnose.rule.RowLockRule;
 import com.rechain.dao.perf.diagnose.rule.Rule;
-import com.rechain.dao.perf.diagnose.rule.StatementsRule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,21 +30,21 @@ import java.util.stream.Collectors;
 public record Diagnosis(List<Finding> findings, List<Finding> explained) {
     private static final List<Rule> RULES =
             List.of(
-                    new CpuQuotaRule(),
+                    InfrastructureRules::cpuQuota,
                     new InstanceRule(),
-                    new NetworkRule(),
-                    new ReplicaRule(),
-                    new LeakRule(),
-                    new AllocationRule(),
-                    new CpuRule(),
-                    new MissingIndexRule(),
-                    new StatementsRule(),
+                    InfrastructureRules::network,
+                    InfrastructureRules::replica,
+                    ApplicationRules::leak,
+                    ApplicationRules::allocation,
+                    ApplicationRules::cpu,
+                    DatabaseRules::missingIndex,
+                    DatabaseRules::statements,
                     new DigestRule(),
-                    new RowLockRule(),
-                    new PoolRule(),
+                    DatabaseRules::rowLocks,
+                    DatabaseRules::pool,
                     new RedisRule(),
                     new CacheRule(),
-                    new ConsumerRule(),
+                    InfrastructureRules::consumers,
                     new MachineRule());
 
     public Diagnosis {

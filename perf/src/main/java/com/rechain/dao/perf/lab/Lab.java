@@ -113,7 +113,7 @@ final class Lab {
                                 cell.scale().text());
         RunFolder folder = new RunFolder(results.resolve(name));
         LoadJob job =
-                LoadCaseRun.job(
+                LoadCaseRun.jobFor(
                         platform,
                         scenarios,
                         cell,

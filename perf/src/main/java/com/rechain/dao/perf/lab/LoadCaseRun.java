@@ -30,33 +30,17 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** Runs one test with one tool: load, observation, reconciliation, and the files of the run. */
-final class LoadCaseRun {
+record LoadCaseRun(
+        Platform platform,
+        Scenarios scenarios,
+        LoadTool tool,
+        LoadCase cell,
+        LoadJob job,
+        RunFolder folder) {
     private static final long TOOL_START_SECONDS = 60;
 
-    private final Platform platform;
-    private final Scenarios scenarios;
-    private final LoadTool tool;
-    private final LoadCase cell;
-    private final LoadJob job;
-    private final RunFolder folder;
-
-    LoadCaseRun(
-            Platform platform,
-            Scenarios scenarios,
-            LoadTool tool,
-            LoadCase cell,
-            LoadJob job,
-            RunFolder folder) {
-        this.platform = platform;
-        this.scenarios = scenarios;
-        this.tool = tool;
-        this.cell = cell;
-        this.job = job;
-        this.folder = folder;
-    }
-
     /** The job file for a script that runs {@code cell}. */
-    static LoadJob job(
+    static LoadJob jobFor(
             Platform platform,
             Scenarios scenarios,
             LoadCase cell,

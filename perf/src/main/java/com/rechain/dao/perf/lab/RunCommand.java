@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.lab;
 
+import com.rechain.dao.perf.cli.Names;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.lab.tool.LoadTool;
@@ -72,22 +73,12 @@ public final class RunCommand implements PerfCommand {
     }
 
     Scale scale() {
-        return one("--scale", scaleName, List.of(Scale.values()), Scale::text);
+        return Names.find("--scale", scaleName, List.of(Scale.values()), Scale::text);
     }
 
     private static <T> List<T> oneOrAll(
             String option, String name, List<T> all, Function<T, String> text) {
-        return name.equals(ALL) ? all : List.of(one(option, name, all, text));
-    }
-
-    private static <T> T one(String option, String name, List<T> all, Function<T, String> text) {
-        List<String> names = all.stream().map(text).toList();
-        if (!names.contains(name)) {
-            throw new UsageException(
-                    "%s must be one of %s, not %s."
-                            .formatted(option, String.join(", ", names), name));
-        }
-        return all.get(names.indexOf(name));
+        return name.equals(ALL) ? all : List.of(Names.find(option, name, all, text));
     }
 
     /**

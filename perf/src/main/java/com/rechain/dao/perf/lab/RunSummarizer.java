@@ -26,23 +26,13 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /** Computes the summary of a run from its recorded requests and metrics. */
-final class RunSummarizer {
+record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
     private static final double MIN_SENT = 0.99;
 
     // A follow-up request, such as publishing a draft, is sent after the first response.
     private static final double LATEST_END_SECONDS = 2;
 
     private static final int COMMIT_DIGITS = 12;
-
-    private final Scenarios scenarios;
-    private final LoadCase cell;
-    private final RunFolder folder;
-
-    RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
-        this.scenarios = scenarios;
-        this.cell = cell;
-        this.folder = folder;
-    }
 
     RunSummary sum(
             String tool,

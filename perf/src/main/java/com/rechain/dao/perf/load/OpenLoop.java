@@ -57,6 +57,14 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
+    /** Sends one load over new connections, and closes them. */
+    public static LoadResult once(
+            URI target, double rate, Duration duration, LongFunction<PlannedRequest> plan) {
+        try (OpenLoop generator = new OpenLoop(target)) {
+            return generator.run(rate, duration, plan);
+        }
+    }
+
     /**
      * Sends {@code rate} requests per second for {@code duration}; the n-th is {@code
      * plan.apply(n)}.

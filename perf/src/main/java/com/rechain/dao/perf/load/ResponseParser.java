@@ -76,11 +76,6 @@ final class ResponseParser {
         return hasChunk;
     }
 
-    /** Whether part of a response has arrived. */
-    boolean hasBegun() {
-        return headLength > 0;
-    }
-
     int status() {
         return status;
     }

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * CPU time of named processes with all their threads and child processes. Linux counts it in
@@ -83,5 +85,17 @@ public record CpuTime(Map<String, Long> nanos) {
     public double microsPer(long requests) {
         long sum = nanos.values().stream().mapToLong(Long::longValue).sum();
         return requests == 0 ? 0 : sum / 1e3 / requests;
+    }
+
+    /**
+     * Lists the nanoseconds of each process divided by {@code divisor}, the most expensive first.
+     */
+    public String breakdown(double divisor) {
+        return nanos.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(part ->
+                        String.format(
+                                Locale.ROOT, "%s %.1f", part.getKey(), part.getValue() / divisor))
+                .collect(Collectors.joining(", "));
     }
 }

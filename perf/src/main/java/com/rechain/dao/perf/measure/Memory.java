@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Memory of a process in bytes, from {@code /proc}. */
+/** Memory of a process or of the machine in bytes, from {@code /proc}. */
 public final class Memory {
 
     private Memory() {}
@@ -19,6 +19,11 @@ public final class Memory {
     public static long proportional(long pid) throws IOException {
         Path file = Path.of("/proc", Long.toString(pid), "smaps_rollup");
         return field(Files.readAllLines(file), "Pss:");
+    }
+
+    /** A field of {@code /proc/meminfo}, such as {@code MemTotal}. */
+    public static long ofMachine(String name) throws IOException {
+        return field(Files.readAllLines(Path.of("/proc/meminfo")), name + ":");
     }
 
     static long field(List<String> lines, String name) {

@@ -59,6 +59,13 @@ public record PrometheusMetrics(Map<String, Double> series) {
                 .sum();
     }
 
+    /** The growth of each series since {@code before}. */
+    public PrometheusMetrics since(PrometheusMetrics before) {
+        Map<String, Double> grown = new LinkedHashMap<>(series);
+        grown.replaceAll((key, now) -> now - before.series.getOrDefault(key, 0.0));
+        return new PrometheusMetrics(grown);
+    }
+
     /** Whether there is a series with this name. */
     public boolean has(String name) {
         return series.keySet().stream().anyMatch(key -> isOf(key, name));

@@ -3,8 +3,9 @@ package com.rechain.dao.perf.observe;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.perf.measure.WarmUp;
+import com.rechain.dao.perf.observe.source.DatabaseSources;
 import com.rechain.dao.perf.observe.source.MetricSource;
-import com.rechain.dao.perf.observe.source.MetricSources;
 import com.rechain.dao.perf.platform.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,9 +54,18 @@ public final class Observer implements AutoCloseable {
         return observer;
     }
 
+    /** Observes the platform while {@code work} runs, and returns the observations. */
+    public static ObservationWindow during(Platform platform, Path folder, WarmUp.Round<?> work)
+            throws Exception {
+        try (Observer _ = start(platform, folder)) {
+            work.run();
+        }
+        return new ObservationWindow(Timeline.read(folder));
+    }
+
     /** Adds a process. */
     public void watch(String name, long pid) {
-        watch(MetricSources.ofProcess(name, pid));
+        watch(MetricSource.ofProcess(name, pid));
     }
 
     /** Reads all sources a last time and stops. */
@@ -74,12 +84,12 @@ public final class Observer implements AutoCloseable {
     }
 
     private void watch(Platform platform) throws SQLException {
-        sources.addAll(MetricSources.ofPrimary(open(platform.primary())));
+        sources.addAll(DatabaseSources.ofPrimary(open(platform.primary())));
         Optional<Connection> replica = platform.replica();
         if (replica.isPresent()) {
-            sources.addAll(MetricSources.ofReplica(open(replica.get())));
+            sources.addAll(DatabaseSources.ofReplica(open(replica.get())));
         }
-        sources.addAll(MetricSources.besidesDatabases(platform));
+        sources.addAll(MetricSource.besidesDatabases(platform));
     }
 
     private Connection open(Connection connection) {
@@ -92,11 +102,11 @@ public final class Observer implements AutoCloseable {
         second.put("at", System.currentTimeMillis());
         for (MetricSource source : sources) {
             try {
-                put(second, source, source.read());
+                put(second, source, source.reading().read());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return;
-            } catch (IOException | SQLException | RuntimeException e) {
+            } catch (IOException | RuntimeException e) {
                 // A source that fails is noted; the others are still read.
                 second.withArray("/unseen").add(source.name() + ": " + e.getMessage());
             }

@@ -1,10 +1,7 @@
 package com.rechain.dao.perf.observe;
 
+import com.rechain.dao.perf.platform.Sql;
 import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -26,24 +23,22 @@ public final class StatementDigests {
      * schema.
      */
     public static List<Map<String, Object>> mostExpensive(Connection server) {
-        List<Map<String, Object>> mostExpensive = new ArrayList<>();
-        try (Statement statement = server.createStatement();
-                ResultSet rows = statement.executeQuery(MOST_EXPENSIVE)) {
-            while (rows.next()) {
-                mostExpensive.add(
-                        Map.of(
-                                "schema", rows.getString(1),
-                                "statement", rows.getString(2),
-                                "count", rows.getLong(3),
-                                "millis", rows.getDouble(4),
-                                "lockMillis", rows.getDouble(5),
-                                "rowsExamined", rows.getLong(6),
-                                "rowsSent", rows.getLong(7),
-                                "withoutIndex", rows.getLong(8)));
-            }
-        } catch (SQLException _) {
+        try {
+            return Sql.on(server)
+                    .list(
+                            MOST_EXPENSIVE,
+                            row ->
+                                    Map.of(
+                                            "schema", row.getString(1),
+                                            "statement", row.getString(2),
+                                            "count", row.getLong(3),
+                                            "millis", row.getDouble(4),
+                                            "lockMillis", row.getDouble(5),
+                                            "rowsExamined", row.getLong(6),
+                                            "rowsSent", row.getLong(7),
+                                            "withoutIndex", row.getLong(8)));
+        } catch (Sql.Failure _) {
             return List.of();
         }
-        return mostExpensive;
     }
 }

@@ -1,10 +1,9 @@
 package com.rechain.dao.perf.peer;
 
+import com.rechain.dao.perf.cli.Programs;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.ServerSocket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,11 +23,11 @@ public final class Container implements AutoCloseable {
     }
 
     /** Creates the container without starting it. */
-    public static Container create(String image, Map<String, String> variables)
-            throws IOException, InterruptedException {
+    public static Container create(String image, Map<String, String> variables) throws IOException {
         List<String> words =
                 new ArrayList<>(
                         List.of(
+                                "docker",
                                 "create",
                                 "--network=host",
                                 "--read-only",
@@ -37,18 +36,19 @@ public final class Container implements AutoCloseable {
         words.addAll(List.of("--tmpfs", "/tmp:exec"));
         variables.forEach((name, value) -> words.addAll(List.of("-e", name + "=" + value)));
         words.add(image);
-        return new Container(docker(words));
+        return new Container(Programs.run(words.toArray()));
     }
 
     /** Starts it and returns the time until the service was ready. */
-    public Duration startUntilReady(int managementPort) throws IOException, InterruptedException {
-        docker(List.of("start", id));
+    public Duration startUntilReady(int managementPort) throws IOException {
+        Programs.run("docker", "start", id);
         Instant started =
-                Instant.parse(docker(List.of("inspect", "-f", "{{.State.StartedAt}}", id)));
+                Instant.parse(Programs.run("docker", "inspect", "-f", "{{.State.StartedAt}}", id));
         Instant limit = started.plus(LIMIT);
         while (!ready(managementPort)) {
             if (Instant.now().isAfter(limit)) {
-                throw new IOException("not ready: " + docker(List.of("logs", "--tail", "20", id)));
+                throw new IOException(
+                        "not ready: " + Programs.run("docker", "logs", "--tail", "20", id));
             }
             LockSupport.parkNanos(ASK_EVERY_NANOS);
         }
@@ -56,20 +56,14 @@ public final class Container implements AutoCloseable {
     }
 
     /** The unpacked size of an image. */
-    public static long megabytes(String image) throws IOException, InterruptedException {
-        return Long.parseLong(docker(List.of("image", "inspect", "-f", "{{.Size}}", image)))
+    public static long megabytes(String image) throws IOException {
+        return Long.parseLong(Programs.run("docker", "image", "inspect", "-f", "{{.Size}}", image))
                 / 1_000_000;
     }
 
-    public static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     @Override
-    public void close() throws IOException, InterruptedException {
-        docker(List.of("rm", "-f", id));
+    public void close() throws IOException {
+        Programs.run("docker", "rm", "-f", id);
     }
 
     private static boolean ready(int managementPort) {
@@ -80,17 +74,5 @@ public final class Container implements AutoCloseable {
         } catch (IOException _) {
             return false;
         }
-    }
-
-    private static String docker(List<String> words) throws IOException, InterruptedException {
-        List<String> all = new ArrayList<>(List.of("docker"));
-        all.addAll(words);
-        Process process = new ProcessBuilder(all).redirectErrorStream(true).start();
-        String printed =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("docker " + words.getFirst() + " failed: " + printed);
-        }
-        return printed.strip();
     }
 }

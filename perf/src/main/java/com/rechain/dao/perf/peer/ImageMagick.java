@@ -2,6 +2,7 @@ package com.rechain.dao.perf.peer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.rechain.dao.perf.cli.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.HdrHistogram.Histogram;
  * all processors.
  */
 public final class ImageMagick {
-    /** What media-service uses. */
+    /** The widths that media-service makes. */
     private static final List<Integer> WIDTHS = List.of(1600, 800, 400);
 
     private static final List<String> SETTINGS =
@@ -67,8 +68,7 @@ public final class ImageMagick {
      * Encodes pictures one after the other; returns the times in microseconds. The files of the
      * last one stay in the folder.
      */
-    public Histogram measure(int count, Supplier<byte[]> pictures)
-            throws IOException, InterruptedException {
+    public Histogram measure(int count, Supplier<byte[]> pictures) throws IOException {
         Histogram times = new Histogram(MAX_MICROS, 3);
         for (int i = 0; i < count; i++) {
             times.recordValue(Math.min(MAX_MICROS, encode(pictures.get()).toNanos() / 1_000));
@@ -76,18 +76,12 @@ public final class ImageMagick {
         return times;
     }
 
-    private Duration encode(byte[] picture) throws IOException, InterruptedException {
+    private Duration encode(byte[] picture) throws IOException {
         Files.write(folder.resolve(RECEIVED), picture);
         long started = System.nanoTime();
-        Process process =
-                new ProcessBuilder(command())
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("ImageMagick failed: " + printed.strip());
-        }
+        Programs.run(
+                "ImageMagick",
+                new ProcessBuilder(command()).directory(folder.toFile()).redirectErrorStream(true));
         return Duration.ofNanos(System.nanoTime() - started);
     }
 

@@ -1,9 +1,8 @@
 package com.rechain.dao.perf.peer;
 
 import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.devstack.port.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,14 +69,7 @@ public final class Nginx implements AutoCloseable {
         Optional<Path> program = ExternalProgram.NGINX.find();
         return program.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        run(
-                                program.get(),
-                                folder,
-                                file,
-                                Container.freePort(),
-                                FORWARDING,
-                                services));
+                : Optional.of(run(program.get(), folder, file, FORWARDING, services));
     }
 
     /**
@@ -85,13 +77,7 @@ public final class Nginx implements AutoCloseable {
      */
     public static Nginx forwarding(Path folder, byte[] file, URI service)
             throws IOException, InterruptedException, MissingToolException {
-        return run(
-                ExternalProgram.NGINX.require(),
-                folder,
-                file,
-                Container.freePort(),
-                FORWARDING,
-                List.of(service));
+        return run(ExternalProgram.NGINX.require(), folder, file, FORWARDING, List.of(service));
     }
 
     /**
@@ -100,13 +86,7 @@ public final class Nginx implements AutoCloseable {
      */
     public static Nginx origin(Path folder, byte[] file)
             throws IOException, InterruptedException, MissingToolException {
-        return run(
-                ExternalProgram.NGINX.require(),
-                folder,
-                file,
-                Container.freePort(),
-                ORIGIN,
-                List.of());
+        return run(ExternalProgram.NGINX.require(), folder, file, ORIGIN, List.of());
     }
 
     public URI address() {
@@ -130,8 +110,9 @@ public final class Nginx implements AutoCloseable {
     }
 
     private static Nginx run(
-            Path program, Path folder, byte[] file, int port, String site, List<URI> services)
+            Path program, Path folder, byte[] file, String site, List<URI> services)
             throws IOException, InterruptedException {
+        int port = Ports.free(1)[0];
         Path home = Files.createDirectories(folder).toAbsolutePath();
         Files.write(home.resolve("list.json"), file);
         String servers = site.formatted(home, port, servers(services));
@@ -147,19 +128,11 @@ public final class Nginx implements AutoCloseable {
         Nginx nginx = new Nginx(process, URI.create("http://127.0.0.1:" + port));
         // Stop the server even if the benchmark is interrupted.
         Runtime.getRuntime().addShutdownHook(new Thread(nginx::close));
-        if (!Await.until(Duration.ofSeconds(10), () -> listens(port))) {
+        if (!Await.until(Duration.ofSeconds(10), () -> Ports.answers(port))) {
             nginx.close();
             throw new IOException("nginx did not start; see " + home.resolve("error.log"));
         }
         return nginx;
-    }
-
-    private static boolean listens(int port) {
-        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return true;
-        } catch (IOException _) {
-            return false;
-        }
     }
 
     private static String servers(List<URI> services) {

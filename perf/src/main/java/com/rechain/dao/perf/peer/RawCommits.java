@@ -1,10 +1,10 @@
 package com.rechain.dao.perf.peer;
 
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.perf.platform.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +31,7 @@ public final class RawCommits {
             "INSERT INTO raw_commit (proposal_id, voter_id, choice, hash, cast_at) VALUES (?, ?, ?, ?, NOW(6))";
 
     private static final String SCRATCH = "raw_commits";
+    private static final String DROP = "DROP DATABASE IF EXISTS " + SCRATCH;
 
     private final Database database;
 
@@ -42,7 +43,8 @@ public final class RawCommits {
     /** The commits per second over {@code connections} connections. */
     public double measure(int connections, Duration duration)
             throws SQLException, InterruptedException {
-        prepare();
+        Sql.on(database).execute(DROP, "CREATE DATABASE " + SCRATCH);
+        Sql.opening(this::connect).execute(CREATE);
         AtomicLong commits = new AtomicLong();
         long deadline = System.nanoTime() + duration.toNanos();
         long started = System.nanoTime();
@@ -61,7 +63,7 @@ public final class RawCommits {
         } catch (ExecutionException e) {
             throw new SQLException("a raw connection failed", e.getCause());
         } finally {
-            drop();
+            Sql.on(database).execute(DROP);
         }
         return commits.get() * 1e9 / (System.nanoTime() - started);
     }
@@ -69,7 +71,7 @@ public final class RawCommits {
     private void commitUntil(long deadline, AtomicLong commits) throws SQLException {
         byte[] id = new byte[16];
         byte[] hash = new byte[32];
-        try (Connection connection = connect(SCRATCH);
+        try (Connection connection = connect();
                 PreparedStatement insert = connection.prepareStatement(INSERT)) {
             connection.setAutoCommit(false);
             while (System.nanoTime() < deadline) {
@@ -84,24 +86,7 @@ public final class RawCommits {
         }
     }
 
-    private void prepare() throws SQLException {
-        drop();
-        execute("", "CREATE DATABASE " + SCRATCH);
-        execute(SCRATCH, CREATE);
-    }
-
-    private void drop() throws SQLException {
-        execute("", "DROP DATABASE IF EXISTS " + SCRATCH);
-    }
-
-    private void execute(String schema, String sql) throws SQLException {
-        try (Connection connection = connect(schema);
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
-    private Connection connect(String schema) throws SQLException {
-        return database.connect(database.admin(), schema);
+    private Connection connect() throws SQLException {
+        return database.connect(database.admin(), SCRATCH);
     }
 }

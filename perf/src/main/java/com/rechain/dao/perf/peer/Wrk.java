@@ -1,10 +1,9 @@
 package com.rechain.dao.perf.peer;
 
+import com.rechain.dao.perf.cli.Programs;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,26 +54,16 @@ public final class Wrk {
 
     /** Keeps {@code connections} busy from one thread on one core. */
     public static Count run(URI target, int connections, Duration duration, int core)
-            throws IOException, InterruptedException, MissingToolException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                ExternalProgram.TASKSET.require().toString(),
-                                "-c",
-                                Integer.toString(core),
-                                ExternalProgram.WRK.require().toString()));
-        command.addAll(
-                List.of(
+            throws IOException, MissingToolException {
+        return Count.parse(
+                Programs.run(
+                        ExternalProgram.TASKSET.require(),
+                        "-c",
+                        core,
+                        ExternalProgram.WRK.require(),
                         "-t1",
                         "-c" + connections,
                         "-d" + duration.toSeconds() + "s",
-                        target.toString()));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String printed =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("wrk failed: " + printed.strip());
-        }
-        return Count.parse(printed);
+                        target));
     }
 }

@@ -9,6 +9,10 @@ import java.util.Optional;
 public interface LocalPlatform extends Platform {
     BackingServices backing();
 
+    default PlatformDatabases databases() {
+        return new PlatformDatabases(backing(), gateway());
+    }
+
     @Override
     default Connection primary() throws SQLException {
         return backing().primary().connect();

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * Connects to a platform's databases like its services do: each schema with the account of the
@@ -28,8 +27,7 @@ public record PlatformDatabases(BackingServices backing, URI gateway) {
      * @throws com.rechain.dao.perf.cli.UsageException when it does not respond
      */
     public static PlatformDatabases running(Path root) {
-        RunningPlatform running = RunningPlatform.in(root);
-        return new PlatformDatabases(running.backing(), running.gateway());
+        return RunningPlatform.in(root).databases();
     }
 
     /** Connects to the primary as the service that owns the schema. */
@@ -46,14 +44,9 @@ public record PlatformDatabases(BackingServices backing, URI gateway) {
         return ApiClient.of(gateway);
     }
 
-    /** Runs statements on the primary. */
-    public void change(Schema schema, String... statements) throws SQLException {
-        try (Connection connection = primary(schema);
-                Statement statement = connection.createStatement()) {
-            for (String sql : statements) {
-                statement.executeUpdate(sql);
-            }
-        }
+    /** Runs statements on the primary, as the service that owns the schema. */
+    public Sql sql(Schema schema) {
+        return Sql.opening(() -> primary(schema));
     }
 
     private Connection connect(Database database, Schema schema, SchemaRole role)

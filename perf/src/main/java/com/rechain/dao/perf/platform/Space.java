@@ -4,16 +4,13 @@ import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.devstack.launch.Parallel;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -28,7 +25,8 @@ public final class Space {
     private static final String BODY =
             "Its body has a few sentences, as many proposals do. ".repeat(12);
     private static final Duration OPEN_LIMIT = Duration.ofMinutes(5);
-    private static final int THREADS = 4;
+
+    private static final Duration VOTING_PERIOD = Duration.ofHours(12);
 
     private final ApiClient anonymous;
     private final String slug;
@@ -65,15 +63,14 @@ public final class Space {
 
     /** Registers {@code count} members and lets them join. */
     public List<SignedIn> members(int count) {
-        return inParallel(
-                IntStream.range(0, count)
-                        .<Callable<SignedIn>>mapToObj(number -> () -> join(number))
-                        .toList());
+        return Parallel.map(
+                IntStream.range(0, count).boxed().toList(),
+                number -> join(SignedIn.register(anonymous, handle(slug, number), PASSWORD)));
     }
 
     /** Lets people join who are registered. */
     public void join(List<SignedIn> people) {
-        inParallel(people.stream().<Callable<SignedIn>>map(person -> () -> join(person)).toList());
+        Parallel.map(people, this::join);
     }
 
     /** The handle of the n-th member. */
@@ -81,32 +78,36 @@ public final class Space {
         return "%s-m%05d".formatted(slug, member);
     }
 
-    /** The fields that every draft has. */
-    public Map<String, Object> draft(String title, String endsAt) {
-        return Map.of(
-                "spaceId",
-                id,
-                "title",
-                title,
-                "body",
-                BODY,
-                "system",
-                "basic",
-                "choices",
-                List.of("For", "Against", "Abstain"),
-                "endsAt",
-                endsAt);
+    /** The body of a request that signs a member in. */
+    public static String credentials(String handle) {
+        return "{\"email\":\"%s@example.org\",\"password\":\"%s\"}".formatted(handle, PASSWORD);
+    }
+
+    /** A draft of a vote that outlasts every load. The caller may change its fields. */
+    public Map<String, Object> draft(String title) {
+        Map<String, Object> draft = new HashMap<>();
+        draft.put("spaceId", id);
+        draft.put("title", title);
+        draft.put("body", BODY);
+        draft.put("system", "basic");
+        draft.put("choices", List.of("For", "Against", "Abstain"));
+        draft.put("endsAt", Instant.now().plus(VOTING_PERIOD).toString());
+        return draft;
+    }
+
+    /** Opens {@code count} votes as the owner. */
+    public List<UUID> openProposals(int count) {
+        return openProposals(
+                count, _ -> owner, n -> draft("Proposal number %d of the benchmark".formatted(n)));
     }
 
     /** Publishes {@code count} proposals and returns when all of them accept votes. */
     public List<UUID> openProposals(
             int count, IntFunction<SignedIn> author, IntFunction<Map<String, Object>> draft) {
         List<UUID> proposals =
-                inParallel(
-                        IntStream.range(0, count)
-                                .<Callable<UUID>>mapToObj(
-                                        n -> () -> publish(author.apply(n), draft.apply(n)))
-                                .toList());
+                Parallel.map(
+                        IntStream.range(0, count).boxed().toList(),
+                        n -> publish(author.apply(n).api(), draft.apply(n)));
         for (UUID proposal : proposals) {
             if (!Await.until(OPEN_LIMIT, () -> takesVotes(proposal))) {
                 throw new IllegalStateException("proposal %s did not open".formatted(proposal));
@@ -115,35 +116,24 @@ public final class Space {
         return proposals;
     }
 
-    /** Runs all tasks, four at a time. The results have the order of the tasks. */
-    public static <T> List<T> inParallel(List<Callable<T>> tasks) {
-        try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
-            List<T> results = new ArrayList<>();
-            for (Future<T> task : threads.invokeAll(tasks)) {
-                results.add(task.get());
-            }
-            return results;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("preparing the space failed: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("preparing the space was interrupted", e);
-        }
+    /** Writes and publishes a proposal, without waiting for its vote. */
+    public static UUID publish(ApiClient author, Object draft) {
+        String id = author.post("/api/v1/proposals", draft).orFail().text("id");
+        author.post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();
+        return UUID.fromString(id);
     }
 
-    private SignedIn join(int number) {
-        return join(SignedIn.register(anonymous, handle(slug, number), PASSWORD));
+    /** Waits until a GET of {@code path} succeeds. */
+    public static void awaitReadable(ApiClient reader, String path, Duration limit) {
+        if (!Await.until(limit, () -> reader.get(path).succeeded())) {
+            throw new IllegalStateException(
+                    "%s cannot be read after %d s".formatted(path, limit.toSeconds()));
+        }
     }
 
     private SignedIn join(SignedIn person) {
         person.api().post("/api/v1/spaces/" + id + "/join", Map.of()).orFail();
         return person;
-    }
-
-    private static UUID publish(SignedIn author, Map<String, Object> draft) {
-        String id = author.api().post("/api/v1/proposals", draft).orFail().text("id");
-        author.api().post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();
-        return UUID.fromString(id);
     }
 
     private boolean takesVotes(UUID proposal) {

@@ -12,7 +12,9 @@ import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.port.InstancePorts;
 import com.rechain.dao.devstack.workspace.Workspace;
+import com.rechain.dao.perf.measure.PrometheusMetrics;
 import com.rechain.dao.services.ServiceName;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,6 +134,11 @@ public final class TemporaryPlatform implements LocalPlatform {
     /** The address of the first instance of a service. */
     public URI service(ServiceName service) {
         return URI.create(instance(service).url());
+    }
+
+    /** The current metrics of the first instance of a service. */
+    public PrometheusMetrics metrics(ServiceName service) throws IOException, InterruptedException {
+        return PrometheusMetrics.of(URI.create(instance(service).managementUrl()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.pools;
 
+import com.rechain.dao.perf.platform.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,12 +17,7 @@ final class Pool implements AutoCloseable {
     private final List<Connection> all = new ArrayList<>();
     private final BlockingQueue<Connection> free;
 
-    /** Opens a connection. */
-    interface Opener {
-        Connection open() throws SQLException;
-    }
-
-    Pool(int size, Opener opener) throws SQLException {
+    Pool(int size, Sql.Opener opener) throws SQLException {
         free = new ArrayBlockingQueue<>(size, true);
         for (int i = 0; i < size; i++) {
             Connection connection = opener.open();

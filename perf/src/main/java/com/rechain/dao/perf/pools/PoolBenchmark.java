@@ -1,5 +1,6 @@
 package com.rechain.dao.perf.pools;
 
+import com.rechain.dao.perf.platform.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -14,17 +15,9 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /** Measures the throughput of many callers that share a connection pool. */
-final class PoolBenchmark {
+record PoolBenchmark(PoolWorkload work, Duration each) {
     /** As many as in a busy service: more than any of the pools has. */
     private static final int CALLERS = 64;
-
-    private final PoolWorkload work;
-    private final Duration each;
-
-    PoolBenchmark(PoolWorkload work, Duration each) {
-        this.work = work;
-        this.each = each;
-    }
 
     /**
      * The result for one pool size.
@@ -34,7 +27,7 @@ final class PoolBenchmark {
      */
     record Point(int size, double perSecond, double waitMillis, double millis, long refused) {}
 
-    Point measure(int size, Pool.Opener opener) throws SQLException, InterruptedException {
+    Point measure(int size, Sql.Opener opener) throws SQLException, InterruptedException {
         try (Pool pool = new Pool(size, opener)) {
             run(pool, Duration.ofMillis(500), new Timings());
             Timings timings = new Timings();
@@ -88,7 +81,7 @@ final class PoolBenchmark {
                 continue;
             }
             try {
-                work.run(connection);
+                work.action().accept(connection);
             } finally {
                 pool.giveBack(connection);
             }

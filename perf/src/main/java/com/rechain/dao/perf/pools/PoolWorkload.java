@@ -1,19 +1,17 @@
 package com.rechain.dao.perf.pools;
 
+import com.rechain.dao.perf.platform.Sql;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The work that a caller repeats with a connection. */
-interface PoolWorkload {
-    /** The number of operations in one run. */
-    int size();
-
-    void run(Connection connection) throws SQLException;
+/**
+ * The work that a caller repeats with a connection.
+ *
+ * @param size the number of operations in one run
+ */
+record PoolWorkload(int size, Sql.Action<Connection> action) {
 
     /** Reads the first page of the list, uncached, like proposal-service. */
     static PoolWorkload listMiss() {
@@ -24,23 +22,15 @@ interface PoolWorkload {
                     WHERE p.status <> 'DRAFT' ORDER BY p.listed_at DESC, p.id DESC LIMIT 21) page
                 JOIN proposal p ON p.id = page.id ORDER BY p.listed_at DESC, p.id DESC\
                 """;
-        return of(
-                1,
-                connection -> {
-                    try (PreparedStatement select = connection.prepareStatement(sql);
-                            ResultSet row = select.executeQuery()) {
-                        while (row.next()) {
-                            row.getString("title");
-                        }
-                    }
-                });
+        return new PoolWorkload(
+                1, connection -> Sql.on(connection).list(sql, row -> row.getString("title")));
     }
 
     /** Writes a batch of votes: rows of a ballot's size and a durable commit. */
     static PoolWorkload votes(int batch) {
         String insert =
                 "INSERT INTO pool_ballot (proposal_id, voter_id, choice, weight, ballot_hash, cast_at) VALUES (?, ?, '1', ?, ?, NOW(6))";
-        return of(
+        return new PoolWorkload(
                 batch,
                 connection -> {
                     connection.setAutoCommit(false);
@@ -59,42 +49,21 @@ interface PoolWorkload {
     }
 
     /** Creates the table that {@link #votes} writes to. */
-    static void prepareVotes(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("DROP DATABASE IF EXISTS pool_curve");
-            statement.execute("CREATE DATABASE pool_curve");
-            statement.execute(
-                    """
-                    CREATE TABLE pool_curve.pool_ballot (
-                        proposal_id BINARY(16) NOT NULL, voter_id BINARY(16) NOT NULL, choice VARCHAR(64) NOT NULL,
-                        weight DECIMAL(38) NOT NULL, ballot_hash BINARY(32) NOT NULL, cast_at DATETIME(6) NOT NULL,
-                        PRIMARY KEY (proposal_id, voter_id))\
-                    """);
-        }
+    static void prepareVotes(Sql admin) {
+        admin.execute("DROP DATABASE IF EXISTS pool_curve");
+        admin.execute("CREATE DATABASE pool_curve");
+        admin.execute(
+                """
+                CREATE TABLE pool_curve.pool_ballot (
+                    proposal_id BINARY(16) NOT NULL, voter_id BINARY(16) NOT NULL, choice VARCHAR(64) NOT NULL,
+                    weight DECIMAL(38) NOT NULL, ballot_hash BINARY(32) NOT NULL, cast_at DATETIME(6) NOT NULL,
+                    PRIMARY KEY (proposal_id, voter_id))\
+                """);
     }
 
     private static byte[] random(int length) {
         byte[] bytes = new byte[length];
         ThreadLocalRandom.current().nextBytes(bytes);
         return bytes;
-    }
-
-    /** An operation on a connection. */
-    interface Action {
-        void run(Connection connection) throws SQLException;
-    }
-
-    private static PoolWorkload of(int size, Action action) {
-        return new PoolWorkload() {
-            @Override
-            public int size() {
-                return size;
-            }
-
-            @Override
-            public void run(Connection connection) throws SQLException {
-                action.run(connection);
-            }
-        };
     }
 }

@@ -3,6 +3,7 @@ package com.rechain.dao.perf.pools;
 import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.pools.PoolBenchmark.Point;
 import com.rechain.dao.services.Schema;
 import java.nio.file.Path;
@@ -32,14 +33,12 @@ public final class PoolsCommand implements PerfCommand {
                 new PoolBenchmark(PoolWorkload.listMiss(), EACH),
                 () -> target.replica(Schema.PROPOSALS));
         Database primary = target.backing().primary();
-        try (Connection admin = primary.connect()) {
-            PoolWorkload.prepareVotes(admin);
-            print(
-                    "votes in batches of 30",
-                    new PoolBenchmark(PoolWorkload.votes(BATCH), EACH),
-                    () -> temporarySchema(primary));
-            admin.createStatement().execute("DROP DATABASE " + TEMPORARY_SCHEMA);
-        }
+        PoolWorkload.prepareVotes(Sql.on(primary));
+        print(
+                "votes in batches of 30",
+                new PoolBenchmark(PoolWorkload.votes(BATCH), EACH),
+                () -> temporarySchema(primary));
+        Sql.on(primary).execute("DROP DATABASE " + TEMPORARY_SCHEMA);
         return 0;
     }
 
@@ -50,7 +49,7 @@ public final class PoolsCommand implements PerfCommand {
         return DriverManager.getConnection(url, primary.admin().name(), primary.admin().password());
     }
 
-    private static void print(String what, PoolBenchmark curve, Pool.Opener opener)
+    private static void print(String what, PoolBenchmark curve, Sql.Opener opener)
             throws SQLException, InterruptedException {
         System.out.printf("%n%s, 64 callers%n", what);
         System.out.printf(

@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.queries;
 
 import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.queries.SchemaSamples.Index;
 import com.rechain.dao.perf.queries.StatementRun.Outcome;
 import com.rechain.dao.services.Schema;
@@ -54,7 +55,7 @@ public final class QueryReview {
     }
 
     private void review(Schema schema, Connection connection) throws SQLException {
-        SchemaSamples samples = new SchemaSamples(connection);
+        SchemaSamples samples = new SchemaSamples(Sql.on(connection));
         ParameterBinder binder = new ParameterBinder(samples);
         StatementRun trial = new StatementRun(connection);
         TreeSet<String> used = new TreeSet<>();

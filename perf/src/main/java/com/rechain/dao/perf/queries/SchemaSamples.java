@@ -1,11 +1,9 @@
 package com.rechain.dao.perf.queries;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import com.rechain.dao.perf.platform.Sql;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,13 +29,13 @@ final class SchemaSamples {
      */
     record Index(String table, String name, boolean unique, List<String> columns, long distinct) {}
 
-    SchemaSamples(Connection connection) throws SQLException {
-        readIndexes(connection);
-        readForeignKeys(connection);
+    SchemaSamples(Sql schema) {
+        readIndexes(schema);
+        readForeignKeys(schema);
         for (String table : indexes.keySet()) {
-            long size = number(connection, "SELECT COUNT(*) FROM " + table);
+            long size = schema.number("SELECT COUNT(*) FROM " + table);
             sizes.put(table, size);
-            rows.put(table, size == 0 ? Map.of() : row(connection, table, size));
+            rows.put(table, size == 0 ? Map.of() : row(schema, table, size));
         }
     }
 
@@ -69,32 +67,22 @@ final class SchemaSamples {
                         index.columns().getFirst().equals(column) && index.distinct() > 40);
     }
 
-    private void readIndexes(Connection connection) throws SQLException {
+    private void readIndexes(Sql schema) {
         String sql =
                 """
                 SELECT table_name, index_name, non_unique, column_name, COALESCE(cardinality, 0) FROM information_schema.statistics
                 WHERE table_schema = DATABASE() ORDER BY table_name, index_name, seq_in_index\
                 """;
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            while (row.next()) {
-                add(row);
-            }
-        }
+        schema.each(sql, this::add);
     }
 
-    private void readForeignKeys(Connection connection) throws SQLException {
+    private void readForeignKeys(Sql schema) {
         String sql =
                 """
                 SELECT table_name, column_name FROM information_schema.key_column_usage
                 WHERE table_schema = DATABASE() AND referenced_table_name IS NOT NULL AND ordinal_position = 1\
                 """;
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            while (row.next()) {
-                referring.add(row.getString(1) + "." + row.getString(2));
-            }
-        }
+        schema.each(sql, row -> referring.add(row.getString(1) + "." + row.getString(2)));
     }
 
     private void add(ResultSet row) throws SQLException {
@@ -112,8 +100,7 @@ final class SchemaSamples {
         ofTable.getLast().columns().add(row.getString(4));
     }
 
-    private Map<String, Object> row(Connection connection, String table, long size)
-            throws SQLException {
+    private Map<String, Object> row(Sql schema, String table, long size) {
         List<String> key =
                 indexes.getOrDefault(table, List.of()).stream()
                         .filter(index -> index.name().equals("PRIMARY"))
@@ -121,38 +108,27 @@ final class SchemaSamples {
                         .map(Index::columns)
                         .orElse(List.of());
         if (key.size() < 2) {
-            return first(
-                    connection, "SELECT * FROM %s LIMIT 1 OFFSET %d".formatted(table, size / 2));
+            return first(schema, "SELECT * FROM %s LIMIT 1 OFFSET %d".formatted(table, size / 2));
         }
         String most =
                 "(SELECT %1$s FROM %2$s GROUP BY %1$s ORDER BY COUNT(*) DESC LIMIT 1)"
                         .formatted(key.getFirst(), table);
         return first(
-                connection,
+                schema,
                 "SELECT t.* FROM %2$s t JOIN %3$s largest ON largest.%1$s = t.%1$s LIMIT 1"
                         .formatted(key.getFirst(), table, most));
     }
 
-    private static Map<String, Object> first(Connection connection, String sql)
-            throws SQLException {
+    private static Map<String, Object> first(Sql schema, String sql) {
         Map<String, Object> values = new HashMap<>();
-        try (PreparedStatement select = connection.prepareStatement(sql);
-                ResultSet row = select.executeQuery()) {
-            ResultSetMetaData columns = row.getMetaData();
-            if (row.next()) {
-                for (int i = 1; i <= columns.getColumnCount(); i++) {
-                    values.put(columns.getColumnName(i), row.getObject(i));
-                }
-            }
-        }
+        schema.each(
+                sql,
+                row -> {
+                    ResultSetMetaData columns = row.getMetaData();
+                    for (int i = 1; i <= columns.getColumnCount(); i++) {
+                        values.put(columns.getColumnName(i), row.getObject(i));
+                    }
+                });
         return values;
-    }
-
-    private static long number(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getLong(1);
-        }
     }
 }

@@ -1,6 +1,5 @@
 package com.rechain.dao.perf.request;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** The requests of a run, counted by second, step and status. Writes are also kept individually. */
@@ -48,13 +48,8 @@ public final class RecordedRequests {
     public static RecordedRequests read(Path log) throws IOException {
         RecordedRequests requests = new RecordedRequests();
         requests.begin = firstSent(log);
-        try (BufferedReader lines = Files.newBufferedReader(log)) {
-            String line;
-            while ((line = lines.readLine()) != null) {
-                if (!line.isBlank()) {
-                    requests.add(RequestLine.parse(line));
-                }
-            }
+        try (Stream<String> lines = Files.lines(log)) {
+            lines.filter(line -> !line.isBlank()).map(RequestLine::parse).forEach(requests::add);
         }
         return requests;
     }
@@ -102,16 +97,11 @@ public final class RecordedRequests {
     }
 
     private static long firstSent(Path log) throws IOException {
-        long first = Long.MAX_VALUE;
-        try (BufferedReader lines = Files.newBufferedReader(log)) {
-            String line;
-            while ((line = lines.readLine()) != null) {
-                int tab = line.indexOf('\t');
-                if (tab > 0) {
-                    first = Math.min(first, Long.parseLong(line.substring(0, tab)));
-                }
-            }
+        try (Stream<String> lines = Files.lines(log)) {
+            return lines.filter(line -> line.indexOf('\t') > 0)
+                    .mapToLong(line -> Long.parseLong(line.substring(0, line.indexOf('\t'))))
+                    .min()
+                    .orElse(Long.MAX_VALUE);
         }
-        return first;
     }
 }

@@ -49,11 +49,6 @@ public record RequestLine(
         return isWrite() && !acknowledged() && !refused();
     }
 
-    /** Whether the response is a success. */
-    public boolean good() {
-        return status / 100 == 2 || status == 304;
-    }
-
     private boolean isWrite() {
         return switch (step) {
             case "register", "draft", "publish", "vote", "upload" -> true;

@@ -1,8 +1,10 @@
 package com.rechain.dao.perf.seed;
 
 import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.seed.layout.SeedLayout;
 import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.perf.seed.layout.SeededOutcomes;
@@ -13,8 +15,6 @@ import com.rechain.dao.perf.seed.rows.VotingRows;
 import com.rechain.dao.services.Schema;
 import java.io.PrintStream;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +37,7 @@ public final class Seeding {
     private static final List<Schema> SEEDED =
             List.of(Schema.USERS, Schema.PROPOSALS, Schema.VOTING);
     private static final String PASSWORD_OWNER = "seed-keeper";
+    private static final String BEAT = "SELECT beat_micros FROM heartbeat WHERE id = 1";
     private static final Duration REPLICATION = Duration.ofMinutes(30);
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -100,33 +101,20 @@ public final class Seeding {
         }
     }
 
-    private void requireNotSeeded() throws SQLException {
-        try (Connection users = target.primary(Schema.USERS);
-                PreparedStatement select =
-                        users.prepareStatement("SELECT 1 FROM account WHERE handle = ?")) {
-            select.setString(1, PASSWORD_OWNER);
-            try (ResultSet row = select.executeQuery()) {
-                if (row.next()) {
-                    throw new UsageException(
-                            "This platform was seeded before, or a seeding was interrupted: run"
-                                    + " ./dao down and ./dao reset first.");
-                }
-            }
+    private void requireNotSeeded() {
+        if (target.sql(Schema.USERS)
+                        .number("SELECT 1 FROM account WHERE handle = ?", PASSWORD_OWNER)
+                == 1) {
+            throw new UsageException(
+                    "This platform was seeded before, or a seeding was interrupted: run ./dao down and ./dao reset first.");
         }
     }
 
-    private String secret() throws SQLException {
+    private String secret() {
         SignedIn passwordOwner = SignedIn.register(target.anonymous(), PASSWORD_OWNER, PASSWORD);
-        try (Connection users = target.primary(Schema.USERS);
-                PreparedStatement select =
-                        users.prepareStatement(
-                                "SELECT secret FROM credential WHERE kind = 'PASSWORD' AND issuer = '' AND subject = ?")) {
-            select.setString(1, passwordOwner.id().toString());
-            try (ResultSet row = select.executeQuery()) {
-                row.next();
-                return row.getString(1);
-            }
-        }
+        String select =
+                "SELECT secret FROM credential WHERE kind = 'PASSWORD' AND issuer = '' AND subject = ?";
+        return target.sql(Schema.USERS).texts(select, passwordOwner.id().toString()).getFirst();
     }
 
     private void progress(Future<?> one, Future<?> other, long started) {
@@ -145,26 +133,12 @@ public final class Seeding {
     /** Returns when the replica has reached the primary's current heartbeat. */
     private void awaitReplica() throws SQLException {
         for (Schema schema : SEEDED) {
-            try (Connection primary = target.primary(schema);
-                    Connection replica = target.replica(schema)) {
-                long beat = beat(primary);
-                long deadline = System.nanoTime() + REPLICATION.toNanos();
-                while (beat(replica) < beat) {
-                    if (System.nanoTime() > deadline) {
-                        throw new SQLException("the replica did not catch up within 30 minutes");
-                    }
-                    LockSupport.parkNanos(POLL_NANOS);
+            long beat = target.sql(schema).number(BEAT);
+            try (Connection replica = target.replica(schema)) {
+                if (!Await.until(REPLICATION, () -> Sql.on(replica).number(BEAT) >= beat)) {
+                    throw new SQLException("the replica did not catch up within 30 minutes");
                 }
             }
-        }
-    }
-
-    private static long beat(Connection connection) throws SQLException {
-        try (PreparedStatement select =
-                        connection.prepareStatement(
-                                "SELECT beat_micros FROM heartbeat WHERE id = 1");
-                ResultSet row = select.executeQuery()) {
-            return row.next() ? row.getLong(1) : 0;
         }
     }
 }

@@ -1,9 +1,12 @@
 package com.rechain.dao.perf.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.perf.cli.JsonFile;
+import com.rechain.dao.perf.bench.result.BenchReport;
+import com.rechain.dao.perf.bench.result.ResultFile;
 import com.rechain.dao.perf.cli.UsageException;
-import com.rechain.dao.perf.model.Median;
+import com.rechain.dao.perf.compare.ComparedFigure;
+import com.rechain.dao.perf.compare.MeasuredRun;
+import com.rechain.dao.perf.lab.result.RunFolder;
+import com.rechain.dao.perf.lab.result.RunSummary;
 import com.rechain.dao.perf.observe.ObservationWindow;
 import com.rechain.dao.perf.observe.Timeline;
 import java.io.IOException;
@@ -11,10 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -57,19 +58,14 @@ final class RunSet {
     }
 
     private static MeasuredRun ofLab(Path folder) throws IOException {
-        JsonNode run = JsonFile.read(folder.resolve(LAB));
-        JsonNode answers = run.path("answers");
-        Map<ComparedFigure, Double> figures = new HashMap<>();
-        figures.put(ComparedFigure.THROUGHPUT, answers.path("goodPerSecond").asDouble());
-        figures.put(ComparedFigure.P50, answers.path("p50Millis").asDouble());
-        figures.put(ComparedFigure.P99, answers.path("p99Millis").asDouble());
-        long requests = answers.path("requests").asLong();
+        RunSummary run = new RunFolder(folder).summary();
+        Map<ComparedFigure, Double> figures = run.answers().figures();
+        long requests = run.answers().requests();
         if (requests > 0 && Files.exists(folder.resolve(Timeline.FILE))) {
             figures.put(ComparedFigure.CPU, cpuMicros(folder) / requests);
         }
-        Instant begin = Instant.ofEpochMilli(run.path("begin").asLong());
-        Duration took =
-                Duration.ofMillis(Math.round(1e3 * run.path("sending").path("seconds").asDouble()));
+        Instant begin = Instant.ofEpochMilli(run.begin());
+        Duration took = Duration.ofMillis(Math.round(1e3 * run.sending().seconds()));
         return new MeasuredRun(begin, begin.plus(took), figures);
     }
 
@@ -83,28 +79,14 @@ final class RunSet {
                 .sum();
     }
 
-    /** Figures per second should rise; times and sizes should fall. */
     private static MeasuredRun ofBench(Path folder) {
-        JsonNode results = JsonFile.read(folder.resolve(BENCH));
-        Map<ComparedFigure, Double> figures = new HashMap<>();
-        for (JsonNode row : results.path("rows")) {
-            for (JsonNode figure : row.path("figures")) {
-                List<Double> rounds = new ArrayList<>();
-                figure.path("rounds").forEach(round -> rounds.add(round.asDouble()));
-                if (!rounds.isEmpty()) {
-                    String unit = figure.path("unit").asText();
-                    String title = row.path("name").asText() + ", " + figure.path("name").asText();
-                    figures.put(
-                            new ComparedFigure(title, unit, unit.endsWith("/s")),
-                            Median.of(rounds));
-                }
-            }
-        }
+        BenchReport results = ResultFile.read(folder);
         try {
-            Instant at = OffsetDateTime.parse(results.path("at").asText()).toInstant();
-            return new MeasuredRun(at, at, figures);
+            Instant at = Instant.parse(results.at());
+            return new MeasuredRun(at, at, results.medians());
         } catch (DateTimeParseException _) {
-            throw JsonFile.incomplete(folder.resolve(BENCH));
+            throw new UsageException(
+                    "%s has no valid time in \"at\".".formatted(folder.resolve(BENCH)));
         }
     }
 }

@@ -1,10 +1,12 @@
 package com.rechain.dao.perf.verify;
 
 import com.rechain.dao.perf.cli.PerfCommand;
-import com.rechain.dao.perf.cli.UsageException;
+import com.rechain.dao.perf.compare.Bootstrap;
+import com.rechain.dao.perf.compare.Comparison;
+import com.rechain.dao.perf.compare.Improvement;
+import com.rechain.dao.perf.compare.RunPairs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -27,39 +29,14 @@ public final class VerifyCommand implements PerfCommand {
     @Override
     public int run(Path root) throws IOException {
         RunPairs pairs = RunPairs.of(RunSet.read(base), RunSet.read(candidate));
-        if (pairs.commonFigures().isEmpty()) {
-            throw new UsageException("The runs have no figure in common.");
-        }
-        RunSetComparison comparison = RunSetComparison.of(pairs);
-        System.out.print(text(comparison));
+        Comparison comparison = Comparison.of(pairs);
+        String answer =
+                comparison.verdict() == Improvement.IMPROVED
+                        ? "improved"
+                        : comparison.verdict().text();
+        System.out.printf(
+                "%s%s, by %d pairs of runs and %,d resamples%n",
+                comparison.table(), answer, pairs.count(), Bootstrap.RESAMPLES);
         return comparison.verdict().exitCode();
-    }
-
-    private static String text(RunSetComparison comparison) {
-        StringBuilder text =
-                new StringBuilder(
-                        "| figure | base | candidate | candidate : base | 95 %% interval | |%n|---|---|---|---|---|---|%n"
-                                .formatted());
-        for (RunSetComparison.Line line : comparison.lines()) {
-            text.append(
-                    String.format(
-                            Locale.ROOT,
-                            "| %s, %s | %.2f | %.2f | %.3f | %.3f to %.3f | %s |%n",
-                            line.figure().title(),
-                            line.figure().unit(),
-                            line.base(),
-                            line.candidate(),
-                            line.shown().ratio(),
-                            line.shown().low(),
-                            line.shown().high(),
-                            line.verdict().text()));
-        }
-        return text.append(
-                        "%s, by %d pairs of runs and %,d resamples%n"
-                                .formatted(
-                                        comparison.verdict().text(),
-                                        comparison.pairs(),
-                                        Bootstrap.RESAMPLES))
-                .toString();
     }
 }

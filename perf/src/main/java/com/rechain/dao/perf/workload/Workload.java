@@ -3,7 +3,6 @@ package com.rechain.dao.perf.workload;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.platform.Space;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -30,7 +29,7 @@ public record Workload(List<String> tokens, UUID space, List<UUID> proposals) {
             return proposal(n);
         }
         if (turn < 9) {
-            return read("/api/v1/proposals?spaceId=%s&limit=20".formatted(space), n);
+            return list(n);
         }
         if (turn < 13) {
             return myBallots(n);
@@ -87,14 +86,11 @@ public record Workload(List<String> tokens, UUID space, List<UUID> proposals) {
     /** Signs a member in. */
     public PlannedRequest login(long n) {
         String handle = WorkloadSetup.handle((int) (n % tokens.size()));
-        return PlannedRequest.post(
-                "/api/v1/auth/login",
-                "{\"email\":\"%s@example.org\",\"password\":\"%s\"}"
-                        .formatted(handle, Space.PASSWORD));
+        return PlannedRequest.post("/api/v1/auth/login", Space.credentials(handle));
     }
 
     private PlannedRequest read(String path, long n) {
-        return new PlannedRequest("GET", path, Map.of("Authorization", "Bearer " + token(n)), null);
+        return PlannedRequest.get(path, token(n));
     }
 
     private String token(long n) {

@@ -9,16 +9,13 @@ import com.rechain.dao.services.ServiceName;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 
 /** Creates a {@link Workload} through the public API. */
 public final class WorkloadSetup {
     private static final String SLUG = "plants";
     private static final int MEMBERS = 40;
     private static final int PROPOSALS = 90;
-    private static final Duration VOTING_PERIOD = Duration.ofHours(3);
     private static final double BALLOTS_PER_SECOND = 500;
     private static final String CACHE_LIFETIME = "PT1H";
 
@@ -41,7 +38,7 @@ public final class WorkloadSetup {
     public static Workload at(URI gateway) {
         Space space = Space.create(ApiClient.of(gateway), SLUG, "Plants");
         List<String> tokens = space.members(MEMBERS).stream().map(SignedIn::accessToken).toList();
-        Workload workload = new Workload(tokens, space.id(), proposals(space));
+        Workload workload = new Workload(tokens, space.id(), space.openProposals(PROPOSALS));
         castAll(gateway, workload);
         return workload;
     }
@@ -50,19 +47,9 @@ public final class WorkloadSetup {
         return Space.handle(SLUG, member);
     }
 
-    private static List<UUID> proposals(Space space) {
-        String end = Instant.now().plus(VOTING_PERIOD).toString();
-        return space.openProposals(
-                PROPOSALS,
-                _ -> space.owner(),
-                number -> space.draft("Workload proposal number %d".formatted(number), end));
-    }
-
     private static void castAll(URI gateway, Workload workload) {
         long all = (long) workload.tokens().size() * workload.proposals().size();
-        try (OpenLoop load = new OpenLoop(gateway)) {
-            Duration time = Duration.ofMillis(Math.round(all / BALLOTS_PER_SECOND * 1e3));
-            load.run(BALLOTS_PER_SECOND, time, workload::firstBallot);
-        }
+        Duration time = Duration.ofMillis(Math.round(all / BALLOTS_PER_SECOND * 1e3));
+        OpenLoop.once(gateway, BALLOTS_PER_SECOND, time, workload::firstBallot);
     }
 }

@@ -54,7 +54,7 @@ class BenchArgumentsTest {
     void anUnknownRowIsRefusedWithTheKnownOnes() {
         assertThatThrownBy(() -> Benchmarks.named(List.of("vote")))
                 .isInstanceOf(UsageException.class)
-                .hasMessageContaining("'vote'")
+                .hasMessageContaining("not vote.")
                 .hasMessageContaining("votes");
     }
 

@@ -231,7 +231,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void jsonAndHtmlNameTheSameCause() {
+    void theJsonNamesClassAndRemedy() {
         Diagnosis diagnosis =
                 Diagnosis.of(with("proposal-service.redis_ms", 11), new Figures(HEALTHY));
 
@@ -239,7 +239,6 @@ class DiagnosisTest {
                 .isEqualTo("Caching");
         assertThat(DiagnosisJson.of(diagnosis).at("/findings/0/recommendations/0/leaf").asText())
                 .isEqualTo("Cache Distribution");
-        assertThat(DiagnosisHtml.of(diagnosis)).contains("Caching: Redis slow", "To confirm");
     }
 
     private static Figures run() {

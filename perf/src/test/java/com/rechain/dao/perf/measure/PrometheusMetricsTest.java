@@ -30,6 +30,14 @@ class PrometheusMetricsTest {
     }
 
     @Test
+    void aNewSeriesHasGrownFromZero() {
+        PrometheusMetrics grown = METRICS.since(PrometheusMetrics.parse("plain 500"));
+
+        assertThat(grown.sum("plain")).isEqualTo(1_000);
+        assertThat(grown.sum("loads_total")).isEqualTo(7);
+    }
+
+    @Test
     void onlyExactNamesAreFound() {
         assertThat(METRICS.has("loads_total")).isTrue();
         assertThat(METRICS.has("loads")).isFalse();

@@ -16,13 +16,14 @@ class ObserverTest {
         StringWriter file = new StringWriter();
         Observer observer = new Observer(file);
         observer.watch(
-                source(
+                new MetricSource(
+                        "",
                         "replica",
                         () -> {
                             throw new IOException("it is gone");
                         }));
-        observer.watch(source("machine", () -> Map.of("ticks", 4.0, "load", 0.5)));
-        observer.watch(source("odd", () -> Map.of("unknown", Double.NaN)));
+        observer.watch(new MetricSource("", "machine", () -> Map.of("ticks", 4.0, "load", 0.5)));
+        observer.watch(new MetricSource("", "odd", () -> Map.of("unknown", Double.NaN)));
 
         observer.close();
 
@@ -49,28 +50,5 @@ class ObserverTest {
         assertThat(second.at("/processes/self/threads").asLong()).isPositive();
         assertThat(second.at("/processes/ended").isMissingNode()).isTrue();
         assertThat(second.has("unseen")).isFalse();
-    }
-
-    private interface Reading {
-        Map<String, Double> read() throws IOException;
-    }
-
-    private static MetricSource source(String name, Reading reading) {
-        return new MetricSource() {
-            @Override
-            public String section() {
-                return "";
-            }
-
-            @Override
-            public String name() {
-                return name;
-            }
-
-            @Override
-            public Map<String, Double> read() throws IOException {
-                return reading.read();
-            }
-        };
     }
 }

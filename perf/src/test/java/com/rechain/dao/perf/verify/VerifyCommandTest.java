@@ -3,7 +3,12 @@ package com.rechain.dao.perf.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.rechain.dao.perf.bench.result.BenchReport;
+import com.rechain.dao.perf.bench.result.BenchmarkResult;
+import com.rechain.dao.perf.bench.result.Figure;
+import com.rechain.dao.perf.bench.result.ResultFile;
 import com.rechain.dao.perf.cli.UsageException;
+import com.rechain.dao.perf.measure.MachineFacts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,15 +128,13 @@ class VerifyCommandTest {
     }
 
     private static void bench(Path set, int turn, double perSecond) throws Exception {
-        Path run = Files.createDirectory(set.resolve("run-" + turn / 2));
-        Files.writeString(
-                run.resolve("results.json"),
-                String.format(
-                        Locale.ROOT,
-                        "{\"format\":1,\"at\":\"2026-11-26T12:%02d:00Z\",\"rows\":[{\"name\":\"votes\",\"figures\":[{\"name\":\"held\",\"unit\":\"votes/s\",\"rounds\":[%f,%f,%f]}]}]}",
-                        turn,
-                        perSecond,
-                        perSecond + 5,
-                        perSecond - 5));
+        List<Double> rounds = List.of(perSecond, perSecond + 5, perSecond - 5);
+        Figure held =
+                new Figure("held", "/s", null, null, rounds, List.of(), List.of(), List.of(), "");
+        BenchmarkResult row = new BenchmarkResult("votes", "", "", "", List.of(held), List.of());
+        String at = "2026-11-26T12:%02d:00Z".formatted(turn);
+        ResultFile.write(
+                set.resolve("run-" + turn / 2),
+                new BenchReport(1, at, "abc", MachineFacts.here(), List.of(row)));
     }
 }

@@ -1,6 +1,15 @@
 package com.rechain.dao.perf.bench.result;
 
+import com.rechain.dao.perf.compare.ComparedFigure;
+import com.rechain.dao.perf.compare.Comparison;
+import com.rechain.dao.perf.compare.Difference;
+import com.rechain.dao.perf.measure.MachineFacts;
+import com.rechain.dao.perf.model.Median;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The results of one call of {@code ./dao bench}.
@@ -15,5 +24,51 @@ public record BenchReport(
 
     public BenchReport {
         rows = List.copyOf(rows);
+    }
+
+    /** The median of each measured figure. */
+    public Map<ComparedFigure, Double> medians() {
+        Map<ComparedFigure, Double> medians = new HashMap<>();
+        measured()
+                .forEach((title, figure) ->
+                        medians.put(
+                                new ComparedFigure(title, figure.unit(), figure.moreIsBetter()),
+                                Median.of(figure.rounds())));
+        return medians;
+    }
+
+    /**
+     * Compares the figures that both results have. Where both have a peer, it compares the ratios
+     * to the peer, which hardly depend on other load on the machine.
+     */
+    public Comparison comparedWith(BenchReport base) {
+        Map<String, Figure> earlier = base.measured();
+        List<Difference> lines = new ArrayList<>();
+        measured()
+                .forEach((title, now) -> {
+                    Figure before = earlier.get(title);
+                    if (before != null) {
+                        lines.add(difference(title, before, now));
+                    }
+                });
+        return new Comparison(lines);
+    }
+
+    private static Difference difference(String title, Figure before, Figure now) {
+        boolean byPeer = !before.peerRounds().isEmpty() && !now.peerRounds().isEmpty();
+        return Difference.ofRounds(
+                new ComparedFigure(
+                        title, byPeer ? "ratio to peer" : now.unit(), now.moreIsBetter()),
+                byPeer ? before.ratios() : before.rounds(),
+                byPeer ? now.ratios() : now.rounds());
+    }
+
+    private Map<String, Figure> measured() {
+        Map<String, Figure> all = new LinkedHashMap<>();
+        for (BenchmarkResult row : rows) {
+            row.figures().forEach(figure -> all.put(row.name() + ", " + figure.name(), figure));
+        }
+        all.values().removeIf(figure -> figure.rounds().isEmpty());
+        return all;
     }
 }

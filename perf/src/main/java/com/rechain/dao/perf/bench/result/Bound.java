@@ -1,7 +1,7 @@
 package com.rechain.dao.perf.bench.result;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.rechain.dao.perf.bench.text.Numbers;
+import com.rechain.dao.perf.text.Numbers;
 
 /** An upper or lower limit for a figure. */
 public record Bound(Side side, double value) {

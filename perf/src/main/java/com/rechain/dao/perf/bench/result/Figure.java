@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ public record Figure(
         List<Double> cpuMicros,
         List<Double> generatorMicros,
         String reason) {
+    /** The figures without a goal that should rise although they are no rates. */
+    private static final Set<String> RISING =
+            Set.of("reads that met a cache", "people in the comparison");
 
     public Figure {
         rounds = List.copyOf(rounds);
@@ -86,11 +90,12 @@ public record Figure(
         return met ? GoalVerdict.MET : GoalVerdict.MISSED;
     }
 
-    /** Whether smaller is better. Without a goal, larger counts as better. */
-    @JsonIgnore
-    public boolean smallerIsBetter() {
+    /** Follows the goal. Without one, rates should rise, and times and sizes should fall. */
+    boolean moreIsBetter() {
         Bound bound = goal == null ? ratioGoal : goal;
-        return bound != null && bound.smallerIsBetter();
+        return bound == null
+                ? unit.endsWith("/s") || RISING.contains(name)
+                : !bound.smallerIsBetter();
     }
 
     static OptionalDouble median(List<Double> figures) {

@@ -1,7 +1,7 @@
 package com.rechain.dao.perf.bench.result;
 
-import com.rechain.dao.perf.bench.text.Numbers;
-import com.rechain.dao.perf.bench.text.Table;
+import com.rechain.dao.perf.text.Numbers;
+import com.rechain.dao.perf.text.Table;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package com.rechain.dao.perf.bench.result;
 
-import com.rechain.dao.perf.bench.text.Numbers;
+import com.rechain.dao.perf.text.Numbers;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +13,6 @@ public record Spread(double lowest, double highest) {
         return figures.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Spread(Collections.min(figures), Collections.max(figures)));
-    }
-
-    public boolean overlaps(Spread other) {
-        return lowest <= other.highest && other.lowest <= highest;
     }
 
     @Override

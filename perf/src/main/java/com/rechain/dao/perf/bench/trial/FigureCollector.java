@@ -2,12 +2,16 @@ package com.rechain.dao.perf.bench.trial;
 
 import com.rechain.dao.perf.bench.result.BenchmarkResult;
 import com.rechain.dao.perf.bench.result.Figure;
+import com.rechain.dao.perf.load.LoadResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the figures of a benchmark from all its rounds. */
 public final class FigureCollector {
@@ -37,6 +41,56 @@ public final class FigureCollector {
     public void add(Target target, double figure, double peer) {
         add(target, figure);
         of(target).peers.add(peer);
+    }
+
+    /** Adds the same figure of a round for both sides; only ours if there is no peer. */
+    public <T> void add(Target target, T ours, @Nullable T peer, ToDoubleFunction<T> figure) {
+        add(target, figure.applyAsDouble(ours));
+        if (peer != null) {
+            of(target).peers.add(figure.applyAsDouble(peer));
+        }
+    }
+
+    /** Adds the same figure of two loads, if both count. */
+    public void compare(
+            Target target,
+            MeasuredLoad ours,
+            MeasuredLoad peer,
+            ToDoubleFunction<MeasuredLoad> figure) {
+        if (counts(target, ours) && counts(target, peer)) {
+            add(target, ours, peer, figure);
+        }
+    }
+
+    /** Adds the median, the 99th percentile and the cost of a load, if it and the peer's count. */
+    public void latency(Target p50, Target p99, MeasuredLoad ours, @Nullable MeasuredLoad peer) {
+        if (counts(p99, ours) && (peer == null || counts(p99, peer))) {
+            add(p50, ours, peer, load -> load.millis(50));
+            add(p99, ours, peer, load -> load.millis(99));
+            cost(p99, ours);
+        }
+    }
+
+    /**
+     * Whether a load was sent at the intended rate and without failures; if not, {@code target} is
+     * marked as not measured.
+     */
+    public boolean counts(Target target, MeasuredLoad load) {
+        LoadResult result = load.result();
+        if (!result.counts()) {
+            missing(
+                    target,
+                    String.format(
+                            Locale.ROOT,
+                            "only %.1f %% of the intended rate was sent",
+                            100 * result.sentRate() / result.intendedRate()));
+        } else if (result.failed() > 0) {
+            missing(
+                    target,
+                    "%d of %d requests failed: %s"
+                            .formatted(result.failed(), result.sent(), result.statuses()));
+        }
+        return result.counts() && result.failed() == 0;
     }
 
     /** Adds the CPU time of the platform and of the generator per request. */

@@ -54,9 +54,13 @@ public final class MaxRateSearch {
         return search.highestHeld(this::holds);
     }
 
-    /** The load at the highest rate held in the last round. */
-    public @Nullable MeasuredLoad best() {
-        return best;
+    /** Adds the cost of a request at the highest rate held in the last round. */
+    public void addCost(Target held) {
+        MeasuredLoad load = best;
+        if (load != null) {
+            trial.figures().cost(held, load);
+            trial.figures().note("CPU µs/request when held: " + load.breakdown());
+        }
     }
 
     private boolean holds(double rate) {

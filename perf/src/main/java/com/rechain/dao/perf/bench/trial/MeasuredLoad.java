@@ -2,10 +2,7 @@ package com.rechain.dao.perf.bench.trial;
 
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.measure.CpuTime;
-import java.util.Comparator;
 import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The result of a load with the CPU time that it cost.
@@ -22,13 +19,33 @@ public record MeasuredLoad(LoadResult result, CpuTime cpu, double busy, double c
 
     /** The same for each process, the most expensive first. */
     public String breakdown() {
-        return cpu.nanos().entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder()))
-                .map(entry -> entry.getKey() + " " + micros(entry.getValue()))
-                .collect(Collectors.joining(", "));
+        return cpu.breakdown(1e3 * Math.max(1, result.sent()));
     }
 
-    private String micros(long nanos) {
-        return String.format(Locale.ROOT, "%.1f", nanos / 1e3 / Math.max(1, result.sent()));
+    /** A percentile of the latency, in milliseconds. */
+    public double millis(double percent) {
+        return result.millis(percent);
+    }
+
+    void print(String what) {
+        System.out.printf(
+                Locale.ROOT,
+                "    %-28s %,7.0f/s  p50 %.2f ms  p99 %.2f ms  %d failed  %.0f µs CPU (%.0f %% compiling), generator %.0f%s%n",
+                what,
+                result.intendedRate(),
+                result.millis(50),
+                result.millis(99),
+                result.failed(),
+                cpuMicros(),
+                100 * compiling(),
+                result.generatorMicros(),
+                remark());
+    }
+
+    private String remark() {
+        if (result.failed() > 0) {
+            return "  " + result.statuses();
+        }
+        return result.held() ? "" : "  not held";
     }
 }

@@ -3,7 +3,6 @@ package com.rechain.dao.perf.bench.trial;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.platform.Space;
-import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +21,7 @@ public final class MixedRequests {
     private long created;
     private long signedIn;
 
-    private MixedRequests(BenchSpace space, List<SignedIn> members, List<UUID> proposals) {
+    private MixedRequests(Space space, List<SignedIn> members, List<UUID> proposals) {
         this.members = members;
         list = PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id()).ofKind("list");
         votes = new BallotRequests(members, proposals);
@@ -34,8 +33,7 @@ public final class MixedRequests {
                         .formatted(space.id(), Instant.now().plus(Duration.ofHours(6)));
     }
 
-    public static MixedRequests of(TemporaryPlatform platform) {
-        BenchSpace space = BenchSpace.create(platform.anonymous());
+    public static MixedRequests of(Space space) {
         List<SignedIn> members = space.members(MEMBERS);
         return new MixedRequests(space, members, space.openProposals(PROPOSALS));
     }
@@ -92,10 +90,7 @@ public final class MixedRequests {
 
     /** Signs a member in. */
     public static PlannedRequest login(SignedIn member) {
-        return PlannedRequest.post(
-                        "/api/v1/auth/login",
-                        "{\"email\":\"%s@example.org\",\"password\":\"%s\"}"
-                                .formatted(member.handle(), Space.PASSWORD))
+        return PlannedRequest.post("/api/v1/auth/login", Space.credentials(member.handle()))
                 .ofKind("login");
     }
 }

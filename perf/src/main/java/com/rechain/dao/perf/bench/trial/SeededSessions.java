@@ -1,6 +1,11 @@
 package com.rechain.dao.perf.bench.trial;
 
+import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.seed.Seeding;
+import com.rechain.dao.perf.seed.layout.SeedLayout;
+import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.services.Schema;
 import java.sql.SQLException;
 import java.util.UUID;
@@ -21,8 +26,21 @@ public final class SeededSessions {
 
     private SeededSessions() {}
 
-    public static void open(PlatformDatabases stores) throws SQLException {
-        stores.change(Schema.USERS, SESSIONS, TOKENS);
+    /** Seeds an empty platform, and opens the sessions. */
+    public static SeedLayout seed(PlatformDatabases stores, SeedSize size)
+            throws SQLException, InterruptedException {
+        new Seeding(stores, System.out).seed(size);
+        stores.sql(Schema.USERS).execute(SESSIONS, TOKENS);
+        return new SeedLayout(size);
+    }
+
+    /** Exchanges a cookie for an access token and the next cookie. */
+    public static Reply refresh(ApiClient anonymous, String cookie) {
+        return anonymous
+                .with("Cookie", cookie)
+                .with("X-Requested-With", "bench")
+                .send("POST", "/api/v1/auth/refresh", null)
+                .orFail();
     }
 
     /** The cookie for the first refresh of an account. */

@@ -16,13 +16,15 @@ import com.rechain.dao.perf.measure.MachineTicks;
 import com.rechain.dao.perf.measure.WarmUp;
 import com.rechain.dao.perf.peer.MissingToolException;
 import com.rechain.dao.perf.peer.ReleasedBuild;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
@@ -87,6 +89,11 @@ public final class Trial implements AutoCloseable {
         return start(UnaryOperator.identity());
     }
 
+    /** Starts a platform with one changed variable. */
+    public TemporaryPlatform startWith(ServiceName service, String variable, String value) {
+        return start(settings -> settings.withVariable(service, variable, value));
+    }
+
     /** Starts a platform with changed settings, and with AOT caches as the images have them. */
     public TemporaryPlatform start(UnaryOperator<FleetSettings> settings) {
         close();
@@ -133,6 +140,21 @@ public final class Trial implements AutoCloseable {
         }
     }
 
+    public TemporaryPlatform platform() {
+        return Objects.requireNonNull(platform, "The row has not started a platform.");
+    }
+
+    /** Creates the space that the row sends its requests to. */
+    public Space space() {
+        return Space.create(platform().anonymous(), "bench", "Bench");
+    }
+
+    /** Sends a load to the gateway. */
+    public MeasuredLoad load(
+            String what, double rate, Duration duration, LongFunction<PlannedRequest> plan) {
+        return load(what, platform().gateway(), rate, duration, plan);
+    }
+
     /** Sends a load to {@code target}, measures its cost and prints a line about it. */
     public MeasuredLoad load(
             String what,
@@ -146,11 +168,11 @@ public final class Trial implements AutoCloseable {
     }
 
     /** Repeats the load until hardly anything is compiled any more. */
-    public void warmUp(URI target, double rate, Duration round, LongFunction<PlannedRequest> plan) {
+    public void warmUp(double rate, Duration round, LongFunction<PlannedRequest> plan) {
         WarmUp.until(
                 () -> CompilerTime.of(pids().values()),
                 warmUpLimit,
-                () -> load("warm-up", target, rate, round, plan));
+                () -> load("warm-up", rate, round, plan));
     }
 
     /** Sends a load with an existing generator, which stays open. */
@@ -170,29 +192,8 @@ public final class Trial implements AutoCloseable {
                         CpuTime.of(pids()).since(before),
                         MachineTicks.now().shareSince(machine),
                         CompilerTime.of(pids().values()).shareSince(compiling));
-        print(what, loaded);
+        loaded.print(what);
         return loaded;
-    }
-
-    /**
-     * Whether a load was sent at the intended rate and without failures; if not, {@code target} is
-     * marked as not measured.
-     */
-    public boolean counts(Target target, LoadResult result) {
-        if (!result.counts()) {
-            figures.missing(
-                    target,
-                    String.format(
-                            Locale.ROOT,
-                            "only %.1f %% of the intended rate was sent",
-                            100 * result.sentRate() / result.intendedRate()));
-        } else if (result.failed() > 0) {
-            figures.missing(
-                    target,
-                    "%d of %d requests failed: %s"
-                            .formatted(result.failed(), result.sent(), result.statuses()));
-        }
-        return result.counts() && result.failed() == 0;
     }
 
     public BenchmarkResult result() {
@@ -208,28 +209,5 @@ public final class Trial implements AutoCloseable {
 
     private Map<String, Long> pids() {
         return platform == null ? Map.of() : platform.processes();
-    }
-
-    private static void print(String what, MeasuredLoad loaded) {
-        LoadResult result = loaded.result();
-        System.out.printf(
-                Locale.ROOT,
-                "    %-28s %,7.0f/s  p50 %.2f ms  p99 %.2f ms  %d failed  %.0f µs CPU (%.0f %% compiling), generator %.0f%s%n",
-                what,
-                result.intendedRate(),
-                result.millis(50),
-                result.millis(99),
-                result.failed(),
-                loaded.cpuMicros(),
-                100 * loaded.compiling(),
-                result.generatorMicros(),
-                remark(result));
-    }
-
-    private static String remark(LoadResult result) {
-        if (result.failed() > 0) {
-            return "  " + result.statuses();
-        }
-        return result.held() ? "" : "  not held";
     }
 }

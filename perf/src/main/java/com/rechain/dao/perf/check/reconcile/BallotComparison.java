@@ -2,36 +2,28 @@ package com.rechain.dao.perf.check.reconcile;
 
 import com.rechain.dao.perf.request.RequestLine;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Checks ballots: every acknowledged one is stored once, no refused one is stored, and the counters
  * match a recount.
  */
-final class BallotComparison {
-    private final Ledger ledger;
-    private final Mismatches mismatches;
-    private final List<RequestLine> writes;
-
-    BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> writes) {
-        this.ledger = ledger;
-        this.mismatches = mismatches;
-        this.writes = List.copyOf(writes);
-    }
+record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> writes) {
 
     void compare(Collection<String> proposals, List<Event> events) {
         List<Ledger.Ballot> ballots = ledger.ballots(proposals);
         requireAcknowledged(ballots);
-        requireNoOthers(ballots);
+        new WriteAudit("ballot", writes, mismatches)
+                .requireNoOthers(
+                        ballots.stream().map(Ledger.Ballot::pair).toList(), RequestLine::id);
         compareDerived(proposals, ballots, events);
     }
 
@@ -66,21 +58,6 @@ final class BallotComparison {
         }
     }
 
-    private void requireNoOthers(List<Ledger.Ballot> ballots) {
-        Set<String> acknowledged = ids(RequestLine::acknowledged);
-        Set<String> undecided = ids(RequestLine::undecided);
-        Set<String> refused = ids(RequestLine::refused);
-        for (Ledger.Ballot ballot : ballots) {
-            String pair = ballot.pair();
-            mismatches.require(
-                    acknowledged.contains(pair) || undecided.contains(pair),
-                    refused.contains(pair)
-                            ? "ballot %s is stored although it was refused"
-                            : "ballot %s is stored but was never cast",
-                    pair);
-        }
-    }
-
     private void counters(Collection<String> proposals, List<Ledger.Ballot> ballots) {
         Map<String, List<Ledger.Ballot>> byProposal =
                 ballots.stream().collect(Collectors.groupingBy(Ledger.Ballot::proposal));
@@ -104,16 +81,12 @@ final class BallotComparison {
         mismatches.checked("tallies", proposals.size());
     }
 
-    private Set<String> ids(Predicate<RequestLine> which) {
-        return writes.stream().filter(which).map(RequestLine::id).collect(Collectors.toSet());
-    }
-
     private static Ledger.Counter sum(Ledger.Counter one, Ledger.Counter other) {
         BigInteger weight = new BigInteger(one.weight()).add(new BigInteger(other.weight()));
         return new Ledger.Counter(one.choice(), one.ballots() + other.ballots(), weight.toString());
     }
 
-    private static java.util.stream.Stream<String> effects(Ledger.Ballot ballot) {
+    private static Stream<String> effects(Ledger.Ballot ballot) {
         return IntStream.rangeClosed(1, ballot.revision())
                 .mapToObj(revision -> ballot.pair() + "/" + revision);
     }
@@ -121,7 +94,8 @@ final class BallotComparison {
     /** The log may also contain events of other runs. */
     private static List<Event> ofThese(List<Event> events, Collection<String> proposals) {
         Set<String> these = Set.copyOf(proposals);
-        return new ArrayList<>(events)
-                .stream().filter(event -> these.contains(event.effect().split("/", 2)[0])).toList();
+        return events.stream()
+                .filter(event -> these.contains(event.effect().split("/", 2)[0]))
+                .toList();
     }
 }

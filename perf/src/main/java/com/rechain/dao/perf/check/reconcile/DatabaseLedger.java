@@ -1,9 +1,7 @@
 package com.rechain.dao.perf.check.reconcile;
 
+import com.rechain.dao.perf.platform.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,20 +14,15 @@ public final class DatabaseLedger implements Ledger {
     private static final String UUID_OF =
             "LOWER(INSERT(INSERT(INSERT(INSERT(HEX(%s),9,0,'-'),14,0,'-'),19,0,'-'),24,0,'-'))";
 
-    private final Connection primary;
+    private final Sql primary;
 
     public DatabaseLedger(Connection primary) {
-        this.primary = primary;
-    }
-
-    /** Converts a row. */
-    private interface Row<T> {
-        T read(ResultSet row) throws SQLException;
+        this.primary = Sql.on(primary);
     }
 
     @Override
     public List<Account> accounts(String prefix) {
-        return rows(
+        return primary.list(
                 "SELECT " + uuid("id") + ", handle FROM users.account WHERE handle LIKE ?",
                 row -> new Account(row.getString(1), row.getString(2)),
                 prefix + "-%");
@@ -37,7 +30,7 @@ public final class DatabaseLedger implements Ledger {
 
     @Override
     public List<Proposal> proposals(String prefix) {
-        return rows(
+        return primary.list(
                 "SELECT "
                         + uuid("id")
                         + ", title, published_at IS NOT NULL FROM proposals.proposal WHERE title LIKE ?",
@@ -59,7 +52,7 @@ public final class DatabaseLedger implements Ledger {
         List<Ballot> ballots = new ArrayList<>();
         for (String proposal : proposals) {
             ballots.addAll(
-                    rows(
+                    primary.list(
                             sql,
                             row ->
                                     new Ballot(
@@ -76,7 +69,7 @@ public final class DatabaseLedger implements Ledger {
 
     @Override
     public List<Revision> revisions(String proposal) {
-        return rows(
+        return primary.list(
                 "SELECT "
                         + uuid("r.voter_id")
                         + ", r.revision, r.choice, COALESCE(r.reason, ''), r.receipt, (SELECT COUNT(*) FROM voting.log_entry e"
@@ -96,7 +89,7 @@ public final class DatabaseLedger implements Ledger {
     @Override
     public Map<String, Counter> counters(String proposal) {
         Map<String, Counter> counters = new TreeMap<>();
-        rows(
+        primary.list(
                         "SELECT choice, SUM(ballots), SUM(weight) FROM voting.tally_counter WHERE proposal_id = UNHEX(?) GROUP BY choice",
                         row -> new Counter(row.getString(1), row.getLong(2), row.getString(3)),
                         hex(proposal))
@@ -107,7 +100,7 @@ public final class DatabaseLedger implements Ledger {
     @Override
     public Numbers numbers(String space) {
         String id = hex(space);
-        return rows(
+        return primary.list(
                         "SELECT COALESCE((SELECT last_number FROM proposals.proposal_number WHERE space_id = UNHEX(?)), 0),"
                                 + " COALESCE(MAX(number), 0), COUNT(*) FROM proposals.proposal WHERE space_id = UNHEX(?)",
                         row -> new Numbers(row.getLong(1), row.getLong(2), row.getLong(3)),
@@ -118,7 +111,7 @@ public final class DatabaseLedger implements Ledger {
 
     @Override
     public List<File> files(String space) {
-        return rows(
+        return primary.list(
                 "SELECT "
                         + uuid("f.id")
                         + ", f.name, f.bytes, f.state = 'AVAILABLE' AND d.id IS NULL FROM media.file f"
@@ -135,28 +128,9 @@ public final class DatabaseLedger implements Ledger {
 
     @Override
     public long usedBytes(String space) {
-        return rows(
-                        "SELECT COALESCE(SUM(bytes), 0) FROM media.space_usage WHERE space_id = UNHEX(?)",
-                        row -> row.getLong(1),
-                        hex(space))
-                .getFirst();
-    }
-
-    private <T> List<T> rows(String sql, Row<T> row, String... values) {
-        try (PreparedStatement statement = primary.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setString(i + 1, values[i]);
-            }
-            List<T> all = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    all.add(row.read(rows));
-                }
-            }
-            return all;
-        } catch (SQLException e) {
-            throw new IllegalStateException("reading the databases failed: " + e.getMessage(), e);
-        }
+        return primary.number(
+                "SELECT COALESCE(SUM(bytes), 0) FROM media.space_usage WHERE space_id = UNHEX(?)",
+                hex(space));
     }
 
     private static String uuid(String column) {

@@ -3,12 +3,10 @@ package com.rechain.dao.perf.check.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.perf.platform.Sql;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,10 +68,10 @@ public final class EventLog {
      * @throws IllegalStateException when the outboxes are not empty within a minute
      */
     public List<Event> sinceThen(Connection primary) {
-        if (!Await.until(RELAY_LIMIT, () -> waiting(primary) == 0)) {
+        if (!Await.until(RELAY_LIMIT, () -> Sql.on(primary).number(WAITING) == 0)) {
             throw new IllegalStateException(
                     "%d events are still in the outboxes a minute after the run"
-                            .formatted(waiting(primary)));
+                            .formatted(Sql.on(primary).number(WAITING)));
         }
         List<Event> events = new ArrayList<>();
         read(record -> event(record).ifPresent(events::add));
@@ -103,16 +101,6 @@ public final class EventLog {
                                 .flatMap(List::stream))
                 .map(info -> new TopicPartition(info.topic(), info.partition()))
                 .toList();
-    }
-
-    private static long waiting(Connection primary) {
-        try (Statement statement = primary.createStatement();
-                ResultSet rows = statement.executeQuery(WAITING)) {
-            rows.next();
-            return rows.getLong(1);
-        } catch (SQLException e) {
-            throw new IllegalStateException("reading the outboxes failed: " + e.getMessage(), e);
-        }
     }
 
     private static Optional<Event> event(ConsumerRecord<byte[], byte[]> record) {

@@ -6,11 +6,23 @@ import java.util.Map;
 
 /** Reads the accounts, proposals, ballots and files that a load test has stored. */
 public interface Ledger {
-    /** An account. */
-    record Account(String id, String handle) {}
+    /** A row that one write has created. */
+    interface Stored {
+        String id();
 
-    /** A proposal. */
-    record Proposal(String id, String title, boolean published) {}
+        /** The text by which a load tool names the write. */
+        String content();
+
+        default boolean readable() {
+            return true;
+        }
+    }
+
+    /** An account; its content is the handle. */
+    record Account(String id, String content) implements Stored {}
+
+    /** A proposal; its content is the title. */
+    record Proposal(String id, String content, boolean published) implements Stored {}
 
     /** A voter's current ballot and its number of revisions. */
     record Ballot(
@@ -41,8 +53,9 @@ public interface Ledger {
      *
      * @param readable whether its row and its content are meant to stay
      */
-    record File(String id, String name, long bytes, boolean readable) {
-        String content() {
+    record File(String id, String name, long bytes, boolean readable) implements Stored {
+        @Override
+        public String content() {
             return name + "/" + bytes;
         }
     }

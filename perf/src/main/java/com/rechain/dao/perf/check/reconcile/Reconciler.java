@@ -5,10 +5,9 @@ import com.rechain.dao.perf.scenario.Scenario;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares acknowledged writes with the databases and the event log. A write without a clear
@@ -42,7 +41,7 @@ public final class Reconciler {
             case PROPOSAL -> proposals(prefix, space, writes);
             case VOTING, VISITS ->
                     new BallotComparison(ledger, mismatches, writes).compare(proposals, events);
-            case UPLOAD -> new FileComparison(ledger, mismatches, writes).compare(space);
+            case UPLOAD -> files(space, writes);
             case RETRIEVAL -> mismatches.checked("writes", writes.size());
         }
         return mismatches.reconciliation();
@@ -50,52 +49,16 @@ public final class Reconciler {
 
     private void registrations(String prefix, List<RequestLine> writes) {
         List<Ledger.Account> accounts = ledger.accounts(prefix);
-        Map<String, List<Ledger.Account>> byHandle =
-                accounts.stream().collect(Collectors.groupingBy(Ledger.Account::handle));
-        Set<String> undecided = contents(writes, RequestLine::undecided);
-        Set<String> acknowledged = contents(writes, RequestLine::acknowledged);
-        for (RequestLine write : writes) {
-            List<Ledger.Account> there = byHandle.getOrDefault(write.content(), List.of());
-            if (write.acknowledged()) {
-                mismatches.require(
-                        there.size() == 1 && there.getFirst().id().equals(write.id()),
-                        "account %s was acknowledged as %s but is stored as %s",
-                        write.content(),
-                        write.id(),
-                        there);
-            }
-        }
-        for (Ledger.Account account : accounts) {
-            mismatches.require(
-                    acknowledged.contains(account.handle()) || undecided.contains(account.handle()),
-                    "account %s is stored but was never acknowledged",
-                    account.handle());
-        }
-        mismatches.checked("accounts", accounts.size());
+        new WriteAudit("account", writes, mismatches).compare(accounts);
         onceEach("user.registered.v1", accounts.stream().map(Ledger.Account::id).toList());
     }
 
     private void proposals(String prefix, String space, List<RequestLine> writes) {
         List<Ledger.Proposal> there = ledger.proposals(prefix);
-        Map<String, List<Ledger.Proposal>> byTitle =
-                there.stream().collect(Collectors.groupingBy(Ledger.Proposal::title));
         Map<String, Ledger.Proposal> byId =
                 there.stream().collect(Collectors.toMap(Ledger.Proposal::id, Function.identity()));
-        for (RequestLine write : writes) {
-            if (write.step().equals("draft") && write.acknowledged()) {
-                List<Ledger.Proposal> found = byTitle.getOrDefault(write.content(), List.of());
-                mismatches.require(
-                        found.size() == 1 && found.getFirst().id().equals(write.id()),
-                        "proposal \"%s\" was acknowledged as %s but is stored as %s",
-                        write.content(),
-                        write.id(),
-                        found);
-            } else if (write.step().equals("publish")) {
-                published(write, byId.get(write.id()));
-            }
-        }
-        unasked(there, writes);
-        mismatches.checked("proposals", there.size());
+        new WriteAudit("proposal", ofStep("draft", writes), mismatches).compare(there);
+        ofStep("publish", writes).forEach(write -> published(write, byId.get(write.id())));
         onceEach(
                 "proposal.published.v1",
                 there.stream()
@@ -111,8 +74,7 @@ public final class Reconciler {
                 numbers.proposals());
     }
 
-    private void published(
-            RequestLine write, Ledger.@org.jspecify.annotations.Nullable Proposal proposal) {
+    private void published(RequestLine write, Ledger.@Nullable Proposal proposal) {
         boolean published = proposal != null && proposal.published();
         mismatches.require(
                 published || !write.acknowledged(),
@@ -125,26 +87,23 @@ public final class Reconciler {
                 write.status());
     }
 
-    private void unasked(List<Ledger.Proposal> there, List<RequestLine> writes) {
-        Set<String> known = contents(writes, RequestLine::acknowledged);
-        known.addAll(contents(writes, RequestLine::undecided));
-        for (Ledger.Proposal proposal : there) {
-            mismatches.require(
-                    known.contains(proposal.title()),
-                    "proposal \"%s\" is stored but was never acknowledged",
-                    proposal.title());
-        }
+    private void files(String space, List<RequestLine> writes) {
+        List<Ledger.File> files = ledger.files(space);
+        new WriteAudit("file", writes, mismatches).compare(files);
+        long bytes = files.stream().mapToLong(Ledger.File::bytes).sum();
+        long counted = ledger.usedBytes(space);
+        mismatches.require(
+                counted == bytes,
+                "the space counts %d bytes, and its files have %d",
+                counted,
+                bytes);
+    }
+
+    private static List<RequestLine> ofStep(String step, List<RequestLine> writes) {
+        return writes.stream().filter(write -> write.step().equals(step)).toList();
     }
 
     private void onceEach(String type, Collection<String> effects) {
         EventCount.of(events, type).requireOnceEach(effects, mismatches);
-    }
-
-    private static Set<String> contents(
-            List<RequestLine> writes, java.util.function.Predicate<RequestLine> which) {
-        return writes.stream()
-                .filter(which)
-                .map(RequestLine::content)
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.diagnose.figure;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.perf.cli.JsonFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ public final class DigestFigures {
         if (!Files.isRegularFile(file)) {
             return;
         }
-        JsonNode summary = JsonFile.read(file);
+        JsonNode summary =
+                JsonFile.read(file, ObjectNode.class, "is incomplete: the run was interrupted");
         double requests = Math.max(1, summary.path("answers").path("requests").asDouble());
         double time = 0;
         for (JsonNode digest : summary.path("statements")) {

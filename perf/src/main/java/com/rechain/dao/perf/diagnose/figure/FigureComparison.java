@@ -22,11 +22,6 @@ public record FigureComparison(Figures run, Figures healthy) {
         return now(name) >= times * healthy(name) && now(name) - healthy(name) >= least;
     }
 
-    /** The same, but false if there is no healthy figure. */
-    public boolean grewFromHealthy(String name, double times, double least) {
-        return healthy.has(name) && grew(name, times, least);
-    }
-
     /** The figure divided by the threshold of {@link #grew}: 1 at the threshold. */
     public double excess(String name, double times, double least) {
         double threshold = Math.max(times * healthy(name), healthy(name) + least);

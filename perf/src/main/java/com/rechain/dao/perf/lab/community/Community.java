@@ -2,16 +2,14 @@ package com.rechain.dao.perf.lab.community;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.SignedIn;
-import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.perf.platform.Space;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,7 +18,6 @@ import java.util.stream.IntStream;
  * anything is measured.
  */
 public final class Community {
-    private static final Duration VOTING_PERIOD = Duration.ofHours(12);
     private static final Duration TOKEN_AGE = Duration.ofMinutes(4);
 
     private final ApiClient anonymous;
@@ -61,7 +58,13 @@ public final class Community {
     public List<Voter> voters(int count) {
         if (Duration.between(signedIn, Instant.now()).compareTo(TOKEN_AGE) > 0) {
             List<SignedIn> renewed =
-                    Space.inParallel(members.stream().map(this::signInAgain).toList());
+                    Parallel.map(
+                            members,
+                            member ->
+                                    SignedIn.signIn(
+                                            anonymous,
+                                            member.handle() + "@example.org",
+                                            Space.PASSWORD));
             members.clear();
             members.addAll(renewed);
             signedIn = Instant.now();
@@ -77,11 +80,7 @@ public final class Community {
      */
     public VisitData forVisits(String slug, int count) {
         Space small = Space.create(anonymous, slug, "Load lab " + slug);
-        Map<String, Object> draft =
-                new HashMap<>(
-                        small.draft(
-                                "A vote that is decided",
-                                Instant.now().plus(VOTING_PERIOD).toString()));
+        Map<String, Object> draft = small.draft("A vote that is decided");
         // The ballot of its only member ends it.
         draft.put(
                 "rules",
@@ -94,25 +93,15 @@ public final class Community {
                         Map.of("early", true)));
         UUID decided = small.openProposals(1, _ -> small.owner(), _ -> draft).getFirst();
         cast(new Voter(small.owner().id(), small.owner().accessToken()), decided);
-        if (!Await.until(
-                Duration.ofMinutes(2),
-                () -> anonymous.get("/api/v1/proposals/" + decided + "/result").succeeded())) {
-            throw new IllegalStateException("proposal %s got no result".formatted(decided));
-        }
-        List<String> cookies =
-                Space.inParallel(
-                        members.stream()
-                                .limit(count)
-                                .<Callable<String>>map(member -> () -> cookie(member))
-                                .toList());
+        Space.awaitReadable(
+                anonymous, "/api/v1/proposals/" + decided + "/result", Duration.ofMinutes(2));
+        List<String> cookies = Parallel.map(members.subList(0, count), this::cookie);
         return new VisitData(space.slug(), decided, cookies);
     }
 
     private String cookie(SignedIn member) {
-        Map<String, String> credentials =
-                Map.of("email", member.handle() + "@example.org", "password", Space.PASSWORD);
         return anonymous
-                .post("/api/v1/auth/login", credentials)
+                .post("/api/v1/auth/login", Space.credentials(member.handle()))
                 .orFail()
                 .headers()
                 .allValues("Set-Cookie")
@@ -133,24 +122,13 @@ public final class Community {
     public void castPriorVotes(int count, int voters) {
         List<Voter> casting = voters(voters);
         List<UUID> on = openProposals((count + voters - 1) / voters, "Earlier votes");
-        Space.inParallel(
-                IntStream.range(0, count)
-                        .<Callable<Integer>>mapToObj(
-                                n -> () -> cast(casting.get(n % voters), on.get(n / voters)))
-                        .toList());
-    }
-
-    private Callable<SignedIn> signInAgain(SignedIn member) {
-        String email = member.handle() + "@example.org";
-        return () -> SignedIn.signIn(anonymous, email, Space.PASSWORD);
+        Parallel.map(
+                IntStream.range(0, count).boxed().toList(),
+                n -> cast(casting.get(n % voters), on.get(n / voters)));
     }
 
     private Map<String, Object> draft(int number, String topic) {
-        Map<String, Object> draft =
-                new HashMap<>(
-                        space.draft(
-                                "%s, number %d".formatted(topic, number),
-                                Instant.now().plus(VOTING_PERIOD).toString()));
+        Map<String, Object> draft = space.draft("%s, number %d".formatted(topic, number));
         draft.put("labels", List.of("lab", "part-" + number % 5));
         return draft;
     }

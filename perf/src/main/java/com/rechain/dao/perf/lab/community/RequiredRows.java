@@ -2,11 +2,8 @@ package com.rechain.dao.perf.lab.community;
 
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.platform.Platform;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.scenario.LoadCase;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 
 /** Checks that the databases contain the rows that a test needs. */
 public final class RequiredRows {
@@ -15,33 +12,22 @@ public final class RequiredRows {
     /**
      * @throws UsageException when there are too few; the message says how to create them
      */
-    public static void require(Platform platform, LoadCase cell) throws SQLException {
+    public static void require(Platform platform, LoadCase cell) {
         var rows = cell.data().rows();
         require(platform, cell, "users.account", rows.users());
         require(platform, cell, "proposals.proposal", rows.proposals());
         require(platform, cell, "voting.ballot", rows.votes());
     }
 
-    private static void require(Platform platform, LoadCase cell, String table, long wanted)
-            throws SQLException {
-        if (wanted == 0) {
-            return;
-        }
-        try (Connection primary = platform.primary();
-                Statement statement = primary.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT COUNT(*) FROM " + table)) {
-            rows.next();
-            if (rows.getLong(1) < wanted) {
-                throw new UsageException(
-                        ("%s at scale %s needs %d rows in %s, but there are %d: run ./dao up and"
-                                        + " ./dao perf seed, then this test with --url.")
-                                .formatted(
-                                        cell.name(),
-                                        cell.scale().text(),
-                                        wanted,
-                                        table,
-                                        rows.getLong(1)));
-            }
+    private static void require(Platform platform, LoadCase cell, String table, long wanted) {
+        long rows =
+                wanted == 0
+                        ? 0
+                        : Sql.opening(platform::primary).number("SELECT COUNT(*) FROM " + table);
+        if (rows < wanted) {
+            throw new UsageException(
+                    "%s at scale %s needs %d rows in %s, but there are %d: run ./dao up and ./dao perf seed, then this test with --url."
+                            .formatted(cell.name(), cell.scale().text(), wanted, table, rows));
         }
     }
 }

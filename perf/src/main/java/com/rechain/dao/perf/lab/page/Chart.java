@@ -4,11 +4,12 @@ import com.rechain.dao.perf.lab.result.Point;
 import com.rechain.dao.perf.lab.result.Series;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Draws lines over the seconds of a run as SVG. All charts of a page have the same time axis. The
- * earlier run's lines are dashed.
+ * Places lines over the seconds of a run in the SVG of {@code page.html}, which has the same sizes.
+ * All charts of a page have the same time axis. The earlier run's lines are dashed.
  */
 final class Chart {
     private static final int WIDTH = 420;
@@ -26,7 +27,10 @@ final class Chart {
     private final List<Line> lines = new ArrayList<>();
     private double least;
 
-    private record Line(Series series, int colour, boolean dashed) {}
+    record Line(Series series, int colour, boolean dashed) {}
+
+    /** A value on an axis, and its coordinate. */
+    record Tick(double value, double at) {}
 
     /**
      * @param seconds end of the time axis
@@ -58,77 +62,43 @@ final class Chart {
         return lines.stream().allMatch(line -> line.series().isEmpty());
     }
 
-    String html() {
+    public String title() {
+        return title;
+    }
+
+    public List<Line> lines() {
+        return lines;
+    }
+
+    public List<Tick> levels() {
         double top = top();
-        StringBuilder svg = new StringBuilder();
-        svg.append(
-                "<figure><figcaption>%s</figcaption><svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">"
-                        .formatted(Html.text(title), WIDTH, HEIGHT, Html.text(title)));
-        axes(svg, top);
-        for (Line line : lines) {
-            svg.append(path(line, top));
-        }
-        svg.append("</svg>").append(legend()).append("</figure>\n");
-        return svg.toString();
+        return IntStream.rangeClosed(0, 4)
+                .mapToObj(i -> new Tick(top * i / 4, y(top * i / 4, top)))
+                .toList();
     }
 
-    private void axes(StringBuilder svg, double top) {
-        for (int i = 0; i <= 4; i++) {
-            double value = top * i / 4;
-            svg.append(
-                    format(
-                            "<line class=g x1=%d x2=%d y1=%.1f y2=%.1f />",
-                            LEFT, WIDTH - RIGHT, y(value, top), y(value, top)));
-            if (i % 2 == 0) {
-                svg.append(
-                        format(
-                                "<text x=%d y=%.1f text-anchor=end>%s</text>",
-                                LEFT - 5, y(value, top) + 4, Html.number(value)));
-            }
-        }
-        int step = step();
-        // A label at the very end would be cut off.
-        for (int second = 0; second <= seconds - 0.04 * seconds; second += step) {
-            svg.append(
-                    format(
-                            "<text x=%.1f y=%d text-anchor=middle>%d s</text>",
-                            x(second), HEIGHT - 6, second));
-        }
-        if (marked >= 0 && marked <= seconds) {
-            svg.append(
-                    format(
-                            "<line class=m x1=%.1f x2=%.1f y1=%d y2=%d />",
-                            x(marked), x(marked), TOP, HEIGHT - BOTTOM));
-        }
+    /** Leaves out a label at the very end, which would be cut off. */
+    public List<Tick> times() {
+        return IntStream.iterate(0, second -> second <= 0.96 * seconds, second -> second + step())
+                .mapToObj(second -> new Tick(second, x(second)))
+                .toList();
     }
 
-    private String path(Line line, double top) {
+    public @Nullable Tick mark() {
+        return marked >= 0 && marked <= seconds ? new Tick(marked, x(marked)) : null;
+    }
+
+    /** The data of the SVG path of a series. */
+    public String path(Series series) {
+        double top = top();
         StringBuilder path = new StringBuilder();
-        for (Point point : line.series().points()) {
-            double second = Math.clamp(point.second(), 0, seconds);
+        for (Point point : series.points()) {
             path.append(path.isEmpty() ? 'M' : 'L')
-                    .append(format("%.1f %.1f", x(second), y(point.value(), top)));
+                    .append(PageTemplate.fixed(x(Math.clamp(point.second(), 0, seconds))))
+                    .append(' ')
+                    .append(PageTemplate.fixed(y(point.value(), top)));
         }
-        return format(
-                "<path class=\"c%d%s\" d=\"%s\"><title>%s</title></path>",
-                line.colour(), line.dashed() ? " d" : "", path, Html.text(line.series().name()));
-    }
-
-    private String legend() {
-        StringBuilder legend = new StringBuilder("<ul class=legend>");
-        for (Line line : lines) {
-            legend.append(
-                    "<li><i class=\"k%d%s\"></i>%s <b>%s</b></li>"
-                            .formatted(
-                                    line.colour(),
-                                    line.dashed() ? " d" : "",
-                                    Html.text(
-                                            line.series().name()
-                                                    + (line.dashed() ? ", before" : "")),
-                                    Html.number(line.series().max())
-                                            + Html.unit(line.series().unit())));
-        }
-        return legend.append("</ul>").toString();
+        return path.toString();
     }
 
     private double top() {
@@ -163,9 +133,5 @@ final class Chart {
 
     private static double y(double value, double top) {
         return HEIGHT - BOTTOM - (HEIGHT - TOP - BOTTOM) * Math.clamp(value / top, 0, 1);
-    }
-
-    private static String format(String pattern, Object... values) {
-        return String.format(Locale.ROOT, pattern, values);
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Draws all charts of a page, with the earlier run in the background if there is one. */
+/** Chooses the charts of a page, with the earlier run in the background if there is one. */
 final class Charts {
     private static final int PERCENT = 100;
 
@@ -30,32 +30,29 @@ final class Charts {
         this.seconds = Math.max(run.summary().cell().seconds(), run.load().seconds());
     }
 
-    String html() {
-        StringBuilder all = new StringBuilder("<div class=charts>");
-        add(all, chart("Throughput, requests per second", Charts::throughput));
-        add(all, chart("Latency, milliseconds", Charts::latency));
-        add(all, chart("Unsuccessful responses, by status", Charts::errors));
-        add(all, chart("Machine, % busy", Charts::machine).upTo(PERCENT));
-        add(all, chart("Processors by process", seen -> busiest(seen.resources().processors())));
-        add(all, chart("Memory by process, MB", seen -> busiest(seen.resources().resident())));
-        add(
-                all,
+    List<Chart> all() {
+        List<Chart> all = new ArrayList<>();
+        all.add(chart("Throughput, requests per second", Charts::throughput));
+        all.add(chart("Latency, milliseconds", Charts::latency));
+        all.add(chart("Unsuccessful responses, by status", Charts::errors));
+        all.add(chart("Machine, % busy", Charts::machine).upTo(PERCENT));
+        all.add(chart("Processors by process", seen -> busiest(seen.resources().processors())));
+        all.add(chart("Memory by process, MB", seen -> busiest(seen.resources().resident())));
+        all.add(
                 chart(
                                 "Memory of the machine, %",
                                 seen -> List.of(named("in use", seen.resources().memoryPercent())))
                         .upTo(PERCENT));
-        add(
-                all,
+        all.add(
                 chart(
                         "Disk and loopback, MB per second",
                         seen ->
                                 List.of(
                                         seen.resources().diskWritten(),
                                         seen.resources().loopback())));
-        add(all, chart("Database pools, % in use", seen -> seen.resources().pools()).upTo(PERCENT));
-        add(all, chart("Database, per second", seen -> seen.resources().database()));
-        add(
-                all,
+        all.add(chart("Database pools, % in use", seen -> seen.resources().pools()).upTo(PERCENT));
+        all.add(chart("Database, per second", seen -> seen.resources().database()));
+        all.add(
                 chart(
                         "Cache misses, %",
                         seen ->
@@ -63,17 +60,10 @@ final class Charts {
                                         named(
                                                 "loaded from a database",
                                                 seen.resources().cacheMissPercent()))));
-        add(
-                all,
-                chart("Garbage collection, % of the time", seen -> seen.resources().collections()));
-        add(all, chart("Queues and lag", seen -> lags(seen.resources())));
-        return all.append("</div>").toString();
-    }
-
-    private static void add(StringBuilder all, Chart chart) {
-        if (!chart.isEmpty()) {
-            all.append(chart.html());
-        }
+        all.add(chart("Garbage collection, % of the time", seen -> seen.resources().collections()));
+        all.add(chart("Queues and lag", seen -> lags(seen.resources())));
+        all.removeIf(Chart::isEmpty);
+        return all;
     }
 
     private Chart chart(String title, Function<RunData, List<Series>> series) {

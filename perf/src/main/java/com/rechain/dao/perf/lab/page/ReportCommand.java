@@ -2,8 +2,8 @@ package com.rechain.dao.perf.lab.page;
 
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
+import com.rechain.dao.perf.compare.Difference;
 import com.rechain.dao.perf.diagnose.DiagnoseCommand;
-import com.rechain.dao.perf.lab.result.ObservedSeries;
 import com.rechain.dao.perf.lab.result.ResourceSeries;
 import com.rechain.dao.perf.lab.result.RunFolder;
 import com.rechain.dao.perf.lab.result.RunSummary;
@@ -46,7 +46,6 @@ public final class ReportCommand implements PerfCommand {
     /** Writes the page of a run into its folder. */
     public static Path write(RunFolder folder, @Nullable RunFolder earlier) throws Exception {
         RunSummary summary = folder.summary();
-        ObservedSeries seen = folder.observations(summary);
         Charts.RunData before = null;
         if (earlier != null) {
             before = seen(earlier);
@@ -56,8 +55,7 @@ public final class ReportCommand implements PerfCommand {
                                 .formatted(before.summary().cell().name(), summary.cell().name()));
             }
         }
-        Charts.RunData run =
-                new Charts.RunData(summary, folder.load(summary), new ResourceSeries(seen));
+
         Path page =
                 earlier == null
                         ? folder.report()
@@ -67,7 +65,9 @@ public final class ReportCommand implements PerfCommand {
                                                 .formatted(earlier.path().getFileName()));
         return Files.writeString(
                 page,
-                new RunPage(run, seen, before, DiagnoseCommand.diagnosis(folder.path())).html());
+                PageTemplate.render(
+                        new RunPage(
+                                seen(folder), before, DiagnoseCommand.diagnosis(folder.path()))));
     }
 
     private static Charts.RunData seen(RunFolder folder) {
@@ -77,15 +77,18 @@ public final class ReportCommand implements PerfCommand {
     }
 
     private static boolean withinBudget(RunSummary before, RunSummary now, double budget) {
-        List<RunComparison.Row> worse = RunComparison.of(before, now).worseThan(budget);
-        for (RunComparison.Row row : worse) {
+        List<Difference> worse =
+                now.comparedWith(before).lines().stream()
+                        .filter(line -> line.worsePercent() > budget)
+                        .toList();
+        for (Difference row : worse) {
             System.out.printf(
                     Locale.ROOT,
                     "%s changed from %.2f to %.2f%s: %.0f %% worse, and the budget is %.0f %%.%n",
-                    row.name(),
-                    row.before(),
-                    row.now(),
-                    row.unit(),
+                    row.figure().title(),
+                    row.base(),
+                    row.candidate(),
+                    row.figure().unit(),
                     row.worsePercent(),
                     budget);
         }

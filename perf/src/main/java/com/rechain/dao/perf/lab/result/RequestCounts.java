@@ -11,21 +11,9 @@ import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 
 /** The requests of a run, counted by second, step and status. */
-public final class RequestCounts {
+public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots) {
     private static final int REFUSED = 429;
     private static final int UNAVAILABLE = 503;
-
-    private final Scenario scenario;
-    private final SortedMap<Slot, Histogram> slots;
-
-    public RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots) {
-        this.scenario = scenario;
-        this.slots = slots;
-    }
-
-    public SortedMap<Slot, Histogram> slots() {
-        return slots;
-    }
 
     /** The length of the run in seconds. */
     public int seconds() {

@@ -9,17 +9,11 @@ import java.util.Set;
  * The utilisation of the platform's resources during a run. Series that have a limit in the
  * scenarios are named like it.
  */
-public final class ResourceSeries {
+public record ResourceSeries(ObservedSeries seen) {
     private static final String MACHINE = "machine";
     private static final String PRIMARY = "primary";
     private static final String POOL = "datasource=default";
     private static final double MEGABYTE = 1 << 20;
-
-    private final ObservedSeries seen;
-
-    public ResourceSeries(ObservedSeries seen) {
-        this.seen = seen;
-    }
 
     public Series cpuPercent() {
         return seen.ratio(
@@ -76,19 +70,16 @@ public final class ResourceSeries {
 
     /** The number of processors that each process used. */
     public List<Series> processors() {
-        List<Series> all = new ArrayList<>();
-        for (String name : processes()) {
-            all.add(seen.rate(name, "cores", s -> s.figure(name, "cpu_seconds")));
-        }
-        return all;
+        return processes().stream()
+                .map(name -> seen.rate(name, "cores", s -> s.figure(name, "cpu_seconds")))
+                .toList();
     }
 
     public List<Series> resident() {
-        List<Series> all = new ArrayList<>();
-        for (String name : processes()) {
-            all.add(seen.gauge(name, "MB", s -> s.figure(name, "resident_bytes") / MEGABYTE));
-        }
-        return all;
+        return processes().stream()
+                .map(name ->
+                        seen.gauge(name, "MB", s -> s.figure(name, "resident_bytes") / MEGABYTE))
+                .toList();
     }
 
     public Series diskWritten() {
@@ -102,14 +93,10 @@ public final class ResourceSeries {
 
     /** The share of its primary pool that each service used. */
     public List<Series> pools() {
-        List<Series> all = new ArrayList<>();
-        for (String name : seen.sources("agroal_active_count")) {
-            Series pool = seen.gauge(name, "%", s -> poolPercent(s, name));
-            if (pool.points().stream().anyMatch(point -> point.value() > 0)) {
-                all.add(pool);
-            }
-        }
-        return all;
+        return seen.sources("agroal_active_count").stream()
+                .map(name -> seen.gauge(name, "%", s -> poolPercent(s, name)))
+                .filter(pool -> pool.max() > 0)
+                .toList();
     }
 
     /** The share of time that each service paused for garbage collection. */

@@ -1,27 +1,25 @@
 package com.rechain.dao.perf.lab.result;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rechain.dao.perf.check.reconcile.Reconciliation;
+import com.rechain.dao.perf.cli.JsonFile;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.observe.Timeline;
 import com.rechain.dao.perf.request.RecordedRequests;
 import com.rechain.dao.perf.request.RecordedRequests.Slot;
 import com.rechain.dao.perf.request.RequestLine;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
@@ -30,8 +28,10 @@ import org.HdrHistogram.Histogram;
  * docs/formats/perf-run.md describes.
  */
 public record RunFolder(Path path) {
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String BROKEN =
+            "is missing or incomplete: the run was interrupted or written by another version";
 
     public Path timeline() {
         return path.resolve(Timeline.FILE);
@@ -47,26 +47,23 @@ public record RunFolder(Path path) {
 
     /** Writes the acknowledged writes, the other writes, and the request counts. */
     public void write(RecordedRequests requests) throws IOException {
-        writes("acks.jsonl", requests, RequestLine::acknowledged);
-        writes("unacknowledged.jsonl", requests, write -> !write.acknowledged());
-        try (Writer out = Files.newBufferedWriter(path.resolve("requests.jsonl"))) {
-            for (Map.Entry<Slot, Histogram> slot : requests.slots().entrySet()) {
-                out.write(JSON.writeValueAsString(line(slot.getKey(), slot.getValue())));
-                out.write('\n');
-            }
-        }
+        writeLines("acks.jsonl", requests.writes().stream().filter(RequestLine::acknowledged));
+        writeLines(
+                "unacknowledged.jsonl",
+                requests.writes().stream().filter(write -> !write.acknowledged()));
+        writeLines(
+                "requests.jsonl",
+                requests.slots().entrySet().stream()
+                        .map(slot -> line(slot.getKey(), slot.getValue())));
     }
 
     public void write(Reconciliation reconciliation) throws IOException {
-        JSON.writerWithDefaultPrettyPrinter()
-                .writeValue(path.resolve("reconciliation.json").toFile(), reconciliation);
+        JsonFile.write(path.resolve("reconciliation.json"), reconciliation);
     }
 
     /** Writes the summary. It comes last and marks the run as finished. */
     public void write(RunSummary summary) throws IOException {
-        Path unfinished = path.resolve("run.json.part");
-        JSON.writerWithDefaultPrettyPrinter().writeValue(unfinished.toFile(), summary);
-        Files.move(unfinished, path.resolve("run.json"));
+        JsonFile.write(path.resolve("run.json"), summary);
     }
 
     /**
@@ -78,11 +75,7 @@ public record RunFolder(Path path) {
             throw new UsageException(
                     "%s contains no finished run: run.json is missing.".formatted(path));
         }
-        try {
-            return JSON.readValue(file.toFile(), RunSummary.class);
-        } catch (IOException | IllegalArgumentException _) {
-            throw broken(file);
-        }
+        return JsonFile.read(file, RunSummary.class, BROKEN);
     }
 
     /**
@@ -126,21 +119,11 @@ public record RunFolder(Path path) {
         }
     }
 
-    private void writes(String name, RecordedRequests requests, Predicate<RequestLine> which)
-            throws IOException {
+    private void writeLines(String name, Stream<?> lines) throws IOException {
         try (Writer out = Files.newBufferedWriter(path.resolve(name))) {
-            requests.writes().stream()
-                    .filter(which)
-                    .forEach(write -> {
-                        try {
-                            out.write(JSON.writeValueAsString(write));
-                            out.write('\n');
-                        } catch (JsonProcessingException e) {
-                            throw new IllegalStateException(e);
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    });
+            for (Object line : lines.toList()) {
+                out.write(JSON.writeValueAsString(line) + "\n");
+            }
         }
     }
 
@@ -155,9 +138,7 @@ public record RunFolder(Path path) {
         line.put("maxMicros", latency.getMaxValue());
         ByteBuffer bytes = ByteBuffer.allocate(latency.getNeededByteBufferCapacity());
         int length = latency.encodeIntoCompressedByteBuffer(bytes);
-        line.put(
-                "hdr",
-                Base64.getEncoder().encodeToString(java.util.Arrays.copyOf(bytes.array(), length)));
+        line.put("hdr", Base64.getEncoder().encodeToString(Arrays.copyOf(bytes.array(), length)));
         return line;
     }
 
@@ -167,9 +148,6 @@ public record RunFolder(Path path) {
     }
 
     private static UsageException broken(Path file) {
-        return new UsageException(
-                ("%s is missing or incomplete: the run was interrupted or written by another"
-                                + " version.")
-                        .formatted(file));
+        return new UsageException(file + " " + BROKEN + ".");
     }
 }

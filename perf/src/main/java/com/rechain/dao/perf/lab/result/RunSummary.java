@@ -1,10 +1,16 @@
 package com.rechain.dao.perf.lab.result;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.rechain.dao.perf.check.reconcile.Reconciliation;
+import com.rechain.dao.perf.compare.ComparedFigure;
+import com.rechain.dao.perf.compare.Comparison;
+import com.rechain.dao.perf.compare.Difference;
 import com.rechain.dao.perf.request.RequestLine;
 import com.rechain.dao.perf.scenario.LoadCase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * {@code run.json}: the description and results of a run. It is written last: a folder without it
@@ -27,8 +33,8 @@ public record RunSummary(
         String startedAt,
         long begin,
         boolean judged,
-        Sending sending,
-        Answers answers,
+        @JsonProperty(required = true) Sending sending,
+        @JsonProperty(required = true) Answers answers,
         List<Verdict> verdicts,
         BusiestResource bottleneck,
         Reconciliation reconciliation,
@@ -58,5 +64,38 @@ public record RunSummary(
             double p50Millis,
             double p95Millis,
             double p99Millis,
-            double maxMillis) {}
+            double maxMillis) {
+        /** Throughput, median and 99th percentile, in a map to which the caller may add. */
+        public Map<ComparedFigure, Double> figures() {
+            Map<ComparedFigure, Double> figures = new TreeMap<>();
+            figures.put(ComparedFigure.THROUGHPUT, goodPerSecond);
+            figures.put(ComparedFigure.P50, p50Millis);
+            figures.put(ComparedFigure.P99, p99Millis);
+            return figures;
+        }
+    }
+
+    /** Compares this run with an earlier one of the same test. */
+    public Comparison comparedWith(RunSummary earlier) {
+        Map<ComparedFigure, Double> before = earlier.figures();
+        List<Difference> lines = new ArrayList<>();
+        figures()
+                .forEach((figure, now) ->
+                        lines.add(
+                                Difference.ofRuns(figure, before.getOrDefault(figure, 0.0), now)));
+        return new Comparison(lines);
+    }
+
+    private Map<ComparedFigure, Double> figures() {
+        Map<ComparedFigure, Double> figures = answers.figures();
+        figures.put(new ComparedFigure("p95", "ms", false), answers.p95Millis());
+        figures.put(new ComparedFigure("errors", "", false), (double) answers.errors());
+        figures.put(
+                new ComparedFigure("processors busy", "%", false),
+                verdicts.stream()
+                        .filter(verdict -> verdict.name().equals("cpuPercent"))
+                        .mapToDouble(Verdict::measured)
+                        .sum());
+        return figures;
+    }
 }

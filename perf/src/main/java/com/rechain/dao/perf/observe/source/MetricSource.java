@@ -1,26 +1,42 @@
 package com.rechain.dao.perf.observe.source;
 
+import com.rechain.dao.perf.measure.MachineCounters;
+import com.rechain.dao.perf.measure.ProcessCounters;
+import com.rechain.dao.perf.platform.Platform;
 import java.io.IOException;
-import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
-/** A server or process whose metrics are read once a second. */
-public interface MetricSource {
+/**
+ * A server or process whose metrics are read once a second.
+ *
+ * @param section in a line of the timeline, such as {@code services}; empty for the top level
+ * @param name its name there, such as {@code voting-service-1}
+ */
+public record MetricSource(String section, String name, Reading reading) {
     /**
-     * The section in a line of the timeline: {@code services}, {@code processes} …; empty for the
-     * top level.
+     * Reads the current figures; none if the source no longer exists. Counters are absolute values.
      */
-    String section();
+    public interface Reading {
+        Map<String, Double> read() throws IOException, InterruptedException;
+    }
 
-    /** Its name there, such as {@code voting-service-1} or {@code database}. */
-    String name();
+    /** Redis, the machine, the services and their processes. */
+    public static List<MetricSource> besidesDatabases(Platform platform) {
+        List<MetricSource> sources = new ArrayList<>();
+        sources.add(new MetricSource("", "redis", new RedisSource(platform.redis())::read));
+        sources.add(new MetricSource("", "machine", MachineCounters::read));
+        platform.management()
+                .forEach((name, address) ->
+                        sources.add(
+                                new MetricSource(
+                                        "services", name, new ServiceSource(address)::read)));
+        platform.processes().forEach((name, pid) -> sources.add(ofProcess(name, pid)));
+        return sources;
+    }
 
-    /**
-     * The current figures; empty if the source no longer exists. Counters are absolute values:
-     * readers compute the differences.
-     *
-     * @throws IOException when it did not respond
-     * @throws SQLException when it did not respond
-     */
-    Map<String, Double> read() throws IOException, SQLException, InterruptedException;
+    public static MetricSource ofProcess(String name, long pid) {
+        return new MetricSource("processes", name, new ProcessCounters(pid)::read);
+    }
 }

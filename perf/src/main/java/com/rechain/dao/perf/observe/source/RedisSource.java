@@ -15,7 +15,7 @@ import java.util.Set;
  *
  * @param address as {@code host:port}
  */
-record RedisSource(String name, String address) implements MetricSource {
+record RedisSource(String address) {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final Set<String> WANTED =
             Set.of(
@@ -33,12 +33,6 @@ record RedisSource(String name, String address) implements MetricSource {
                     "used_cpu_sys",
                     "used_cpu_user");
 
-    @Override
-    public String section() {
-        return "";
-    }
-
-    @Override
     public Map<String, Double> read() throws IOException {
         return figures(info());
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The metrics of a service instance, without histogram buckets and without unused ones. */
-record ServiceSource(String name, URI management) implements MetricSource {
+record ServiceSource(URI management) {
     private static final List<String> FAMILIES =
             List.of(
                     "agroal_",
@@ -26,12 +26,6 @@ record ServiceSource(String name, URI management) implements MetricSource {
                     "process_cpu_usage",
                     "process_resident_memory_bytes");
 
-    @Override
-    public String section() {
-        return "services";
-    }
-
-    @Override
     public Map<String, Double> read() throws IOException, InterruptedException {
         return meters(PrometheusMetrics.of(management));
     }

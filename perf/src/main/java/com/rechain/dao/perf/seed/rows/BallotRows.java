@@ -9,7 +9,6 @@ import com.rechain.dao.tally.record.RecordedBallot;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.HexFormat;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the seeded ballots, and their revisions with receipts. */
 final class BallotRows implements AutoCloseable {
@@ -63,28 +62,15 @@ final class BallotRows implements AutoCloseable {
                         turnout.castAt(member));
         String hash = ballot.hash();
         start(current, ballot);
-        hexOrNull(current, ballot.reasonHash());
-        current.hex(hash).time(ballot.castAt()).end();
+        current.hex(ballot.reasonHash()).hex(hash).time(ballot.castAt()).end();
         start(revisions, ballot);
-        if (reasoned) {
-            revisions.text(REASON);
-        } else {
-            revisions.nullValue();
-        }
+        revisions.text(reasoned ? REASON : null);
         revisions.hex(nonce).hex(hash).time(ballot.castAt()).text(ballot.receipt(hash)).end();
     }
 
     private static void start(RowWriter rows, RecordedBallot ballot) {
         rows.row().id(ballot.proposalId()).id(ballot.voterId()).number(ballot.revision());
         rows.text(ballot.choice()).number(ballot.weight());
-    }
-
-    private static void hexOrNull(RowWriter rows, @Nullable String digits) {
-        if (digits == null) {
-            rows.nullValue();
-        } else {
-            rows.hex(digits);
-        }
     }
 
     private String nonce(int proposal, int member) {

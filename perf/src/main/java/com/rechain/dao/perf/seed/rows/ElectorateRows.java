@@ -54,15 +54,9 @@ final class ElectorateRows implements AutoCloseable {
     }
 
     void entry(UUID proposal, EligibleVoter voter) throws SQLException {
-        String sources = voter.sourcesRoot();
         entries.row().id(proposal).id(voter.voterId());
         entries.number(voter.ownWeight()).number(voter.receivedWeight());
-        entries.bytes(voter.leafHash());
-        if (sources == null) {
-            entries.nullValue().end();
-        } else {
-            entries.hex(sources).end();
-        }
+        entries.bytes(voter.leafHash()).hex(voter.sourcesRoot()).end();
     }
 
     void flows(SeededProposal proposal, List<Flow> all) throws SQLException {

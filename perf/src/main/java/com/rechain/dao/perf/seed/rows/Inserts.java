@@ -1,10 +1,10 @@
 package com.rechain.dao.perf.seed.rows;
 
 import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.services.Schema;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,11 +38,8 @@ public final class Inserts implements RowSink, AutoCloseable {
     }
 
     /** Sets a variable on the connection that rows can refer to. It is not part of the checksum. */
-    public void variable(String name, String value) throws SQLException {
-        try (PreparedStatement set = connection.prepareStatement("SET @" + name + " = ?")) {
-            set.setString(1, value);
-            set.execute();
-        }
+    public void variable(String name, String value) {
+        Sql.on(connection).update("SET @" + name + " = ?", value);
     }
 
     @Override

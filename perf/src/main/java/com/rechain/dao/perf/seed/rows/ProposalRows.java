@@ -15,19 +15,9 @@ import java.util.List;
 import java.util.UUID;
 
 /** Writes the data of proposal-service: proposals with their first version, labels and comments. */
-public final class ProposalRows {
+public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outcomes) {
     private static final int COMMENTS = 2;
     private static final String REASON = "Withdrawn for a better one.";
-
-    private final SeedLayout layout;
-    private final RowSink sink;
-    private final SeededOutcomes outcomes;
-
-    public ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outcomes) {
-        this.layout = layout;
-        this.sink = sink;
-        this.outcomes = outcomes;
-    }
 
     public void write() throws SQLException {
         spaces();
@@ -87,11 +77,7 @@ public final class ProposalRows {
         boolean draft = proposal.stage() == Stage.DRAFT;
         rows.row().id(proposal.id()).id(proposal.spaceId()).number(proposal.number()).id(author);
         rows.text("STANDARD").text(status(proposal.stage()));
-        if (proposal.stage() == Stage.CLOSED) {
-            rows.text(outcomes.of(proposal).name());
-        } else {
-            rows.nullValue();
-        }
+        rows.text(proposal.stage() == Stage.CLOSED ? outcomes.of(proposal).name() : null);
         rows.text(SampleTexts.title(layout.random(), i)).text(SampleTexts.body(layout.random(), i));
         rows.text(proposal.systemName().code()).text(json(proposal.options()));
         rows.text(json(SampleTexts.labels(layout.random(), i)));
@@ -106,7 +92,7 @@ public final class ProposalRows {
             rows.time(proposal.readyAt()).id(author).text(REASON).nullValue();
         } else {
             rows.nullValue().nullValue().nullValue();
-            timeOrNull(rows, proposal.stage() == Stage.CLOSED, proposal.certifiedAt());
+            rows.time(proposal.stage() == Stage.CLOSED ? proposal.certifiedAt() : null);
         }
         rows.number(0).number(1).number(draft ? 0 : 1).end();
     }
@@ -114,22 +100,14 @@ public final class ProposalRows {
     private static void times(RowWriter rows, SeededProposal proposal) {
         Instant published = proposal.publishedAt();
         boolean draft = proposal.stage() == Stage.DRAFT;
-        timeOrNull(rows, proposal.stage().hasElectorate(), proposal.readyAt());
-        timeOrNull(rows, proposal.stage().hasVotes(), proposal.readyAt());
+        rows.time(proposal.stage().hasElectorate() ? proposal.readyAt() : null);
+        rows.time(proposal.stage().hasVotes() ? proposal.readyAt() : null);
         rows.time(published.minusSeconds(600)).time(published).time(published);
-        timeOrNull(rows, !draft, published);
+        rows.time(!draft ? published : null);
         if (draft) {
             rows.nullValue();
         } else {
             rows.number(1);
-        }
-    }
-
-    private static void timeOrNull(RowWriter rows, boolean known, Instant time) {
-        if (known) {
-            rows.time(time);
-        } else {
-            rows.nullValue();
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects rows of a table into inserts of about 512 KiB. Both databases parse literals faster than
@@ -61,27 +62,28 @@ final class RowWriter implements AutoCloseable {
     }
 
     RowWriter id(UUID id) {
-        separate().append("x'");
-        HEX.formatHex(sql, bytes(id.getMostSignificantBits()));
-        HEX.formatHex(sql, bytes(id.getLeastSignificantBits()));
-        sql.append('\'');
-        return this;
+        return hex(
+                HEX.toHexDigits(id.getMostSignificantBits())
+                        + HEX.toHexDigits(id.getLeastSignificantBits()));
     }
 
     RowWriter bytes(byte[] bytes) {
-        separate().append("x'");
-        HEX.formatHex(sql, bytes);
-        sql.append('\'');
-        return this;
+        return hex(HEX.formatHex(bytes));
     }
 
     /** Writes bytes given as hexadecimal digits. */
-    RowWriter hex(String digits) {
+    RowWriter hex(@Nullable String digits) {
+        if (digits == null) {
+            return nullValue();
+        }
         separate().append("x'").append(digits).append('\'');
         return this;
     }
 
-    RowWriter text(String text) {
+    RowWriter text(@Nullable String text) {
+        if (text == null) {
+            return nullValue();
+        }
         StringBuilder out = separate().append('\'');
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -104,7 +106,10 @@ final class RowWriter implements AutoCloseable {
         return this;
     }
 
-    RowWriter time(Instant time) {
+    RowWriter time(@Nullable Instant time) {
+        if (time == null) {
+            return nullValue();
+        }
         TIME.formatTo(LocalDateTime.ofInstant(time, ZoneOffset.UTC), separate());
         return this;
     }
@@ -142,13 +147,5 @@ final class RowWriter implements AutoCloseable {
         }
         first = false;
         return sql;
-    }
-
-    private static byte[] bytes(long bits) {
-        byte[] bytes = new byte[Long.BYTES];
-        for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) (bits >>> (56 - 8 * i));
-        }
-        return bytes;
     }
 }

@@ -110,11 +110,7 @@ public final class VotingRows implements AutoCloseable {
         boxes.text(proposal.paper().rulesText()).text(proposal.paper().rulesHash());
         boxes.time(proposal.startsAt()).time(proposal.endsAt()).time(proposal.endsAt());
         boxes.text(proposal.stage() == Stage.PENDING ? "WAITING" : proposal.stage().name());
-        if (closed) {
-            boxes.text(decision.verdict().name());
-        } else {
-            boxes.nullValue();
-        }
+        boxes.text(closed ? decision.verdict().name() : null);
         boxes.time(proposal.publishedAt());
         boxes.text(ProposalRows.json(SampleTexts.labels(layout.random(), proposal.index())));
         boolean delegated = proposal.stage().hasElectorate() && !roll.flows().isEmpty();

@@ -3,7 +3,7 @@ package com.rechain.dao.perf.bench.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.rechain.dao.perf.bench.text.Numbers;
+import com.rechain.dao.perf.text.Numbers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

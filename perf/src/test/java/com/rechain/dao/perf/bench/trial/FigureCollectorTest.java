@@ -7,6 +7,7 @@ import com.rechain.dao.perf.bench.result.Figure;
 import com.rechain.dao.perf.bench.result.GoalVerdict;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.ResponseStatistics;
+import com.rechain.dao.perf.load.SampleLoadResults;
 import com.rechain.dao.perf.measure.CpuTime;
 import java.time.Duration;
 import java.util.Map;
@@ -58,6 +59,24 @@ class FigureCollectorTest {
     void undeclaredFiguresAreRefused() {
         assertThatThrownBy(() -> figures.add(Target.of("else", ""), 1))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aLoadWithAFailureGivesAReasonInsteadOfAFigure() {
+        CpuTime cpu = new CpuTime(Map.of());
+        MeasuredLoad good =
+                new MeasuredLoad(
+                        SampleLoadResults.answered(1_000, Duration.ofMillis(2)), cpu, 0, 0);
+        MeasuredLoad bad =
+                new MeasuredLoad(SampleLoadResults.refusedOnce(1_000, Duration.ZERO), cpu, 0, 0);
+
+        figures.latency(RATE, OTHER, good, good);
+        figures.latency(RATE, OTHER, good, bad);
+        figures.compare(OTHER, bad, good, MeasuredLoad::busy);
+
+        Figure p99 = figures.result().figures().getLast();
+        assertThat(p99.rounds()).containsExactly(2.0).isEqualTo(p99.peerRounds());
+        assertThat(p99.reason()).startsWith("1 of 1000 requests failed");
     }
 
     @Test

@@ -123,7 +123,7 @@ class ReconcilerTest {
         events.add(new Event("user.registered.v1", "e", "id"));
 
         assertThat(compare(Scenario.REGISTRATION).mismatches())
-                .containsExactly("account ghost is stored but was never acknowledged");
+                .containsExactly("account ghost is stored but was never sent");
     }
 
     @Test
@@ -136,7 +136,7 @@ class ReconcilerTest {
         assertThat(compare(Scenario.PROPOSAL).mismatches())
                 .singleElement()
                 .asString()
-                .startsWith("proposal \"title\" was acknowledged as p1");
+                .startsWith("proposal title was acknowledged as p1");
     }
 
     @Test

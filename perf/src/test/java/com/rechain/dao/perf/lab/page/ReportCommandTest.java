@@ -3,12 +3,14 @@ package com.rechain.dao.perf.lab.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.rechain.dao.perf.check.reconcile.Reconciliation;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.lab.SampleRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +40,23 @@ class ReportCommandTest {
 
         assertThat(Files.readString(folder("b").resolve("report-against-a.html")))
                 .contains("Comparison with the earlier run", "same", ", before");
+    }
+
+    @Test
+    void aFailedRunShowsItsProblemsAsText() throws Exception {
+        new SampleRun(folder("a"))
+                .write(40, 5, 0, new Reconciliation(Map.of(), List.of("<b>lost"), 1));
+        Path summary = folder("a").resolve("run.json");
+        String digest = "\"statements\":[{\"statement\":\"a < b\",\"count\":900,\"millis\":7}]";
+        Files.writeString(
+                summary, Files.readString(summary).replace("\"statements\" : [ ]", digest));
+
+        report.run(root, List.of("a"));
+
+        assertThat(Files.readString(folder("a").resolve("report.html")))
+                .contains(">failed<", "<p class=bad>&lt;b&gt;lost", "<code>a &lt; b</code>")
+                .contains("Database: N+1 statements", "Optimize Queries: fetch", "To confirm")
+                .doesNotContain("<b>lost");
     }
 
     @Test

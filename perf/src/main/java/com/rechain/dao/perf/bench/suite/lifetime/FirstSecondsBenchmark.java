@@ -3,7 +3,6 @@ package com.rechain.dao.perf.bench.suite.lifetime;
 import com.rechain.dao.devstack.fleet.AotMode;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
@@ -11,6 +10,7 @@ import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.peer.Wrk;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.net.URI;
@@ -73,15 +73,12 @@ public final class FirstSecondsBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-
         TemporaryPlatform platform =
-                trial.start(settings ->
-                        settings.withVariable(
-                                ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false"));
-        BenchSpace space = BenchSpace.create(platform.anonymous());
+                trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false");
+        Space space = trial.space();
         space.openProposals(PROPOSALS);
         String path = "/api/v1/proposals?spaceId=" + space.id() + "&limit=20";
-        trial.warmUp(platform.gateway(), 2_000, AT_ONCE, _ -> PlannedRequest.get(path));
+        trial.warmUp(2_000, AT_ONCE, _ -> PlannedRequest.get(path));
         trial.rounds(_ -> {
             for (ServiceName service : SERVICES) {
                 Figures figures = Figures.of(service);
@@ -104,7 +101,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
 
     private static Steady steady(Trial trial, URI target, String path) throws Exception {
         double rate = rate(target, path);
-        double p99 = calm(trial, "steady", target, path, rate).result().millis(99);
+        double p99 = calm(trial, "steady", target, path, rate).millis(99);
         return new Steady(rate, p99);
     }
 
@@ -129,7 +126,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
         double p99;
         try {
             URI target = URI.create(calm.url());
-            p99 = calm(trial, start.name(), target, path, steady.rate()).result().millis(99);
+            p99 = calm(trial, start.name(), target, path, steady.rate()).millis(99);
         } finally {
             calm.server().stop();
         }

@@ -10,11 +10,8 @@ import com.rechain.dao.perf.peer.ReleasedBuild;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Measures the CPU time of the whole platform without requests. */
 public final class IdleBenchmark implements Benchmark {
@@ -54,8 +51,8 @@ public final class IdleBenchmark implements Benchmark {
     private static List<Double> rounds(Trial trial, TemporaryPlatform platform, String build)
             throws Exception {
         List<Double> busy = new ArrayList<>();
-        MixedRequests requests = MixedRequests.of(platform);
-        trial.warmUp(platform.gateway(), 500, WARM_UP, requests.mostlyWrites());
+        MixedRequests requests = MixedRequests.of(trial.space());
+        trial.warmUp(500, WARM_UP, requests.mostlyWrites());
         Thread.sleep(REST);
         trial.rounds(_ -> {
             CpuTime before = CpuTime.of(platform.processes());
@@ -65,22 +62,10 @@ public final class IdleBenchmark implements Benchmark {
             double nanos = System.nanoTime() - began;
             double sum = used.nanos().values().stream().mapToLong(Long::longValue).sum();
             busy.add(100 * sum / nanos);
-            String parts = parts(used, nanos);
+            String parts = used.breakdown(nanos / 100);
             System.out.printf(Locale.ROOT, "    %.1f %% of a core: %s%n", 100 * sum / nanos, parts);
             trial.figures().note(build + ", % of a core: " + parts);
         });
         return busy;
-    }
-
-    private static String parts(CpuTime used, double nanos) {
-        return used.nanos().entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder()))
-                .map(part ->
-                        String.format(
-                                Locale.ROOT,
-                                "%s %.1f",
-                                part.getKey(),
-                                100 * part.getValue() / nanos))
-                .collect(Collectors.joining(", "));
     }
 }

@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.bench.suite.lifetime;
 
 import com.rechain.dao.devstack.fleet.ServiceInstance;
+import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.Target;
@@ -60,8 +61,8 @@ public final class StartupBenchmark implements Benchmark {
     private static double once(ServiceInstance instance, String options)
             throws IOException, InterruptedException {
         Map<String, String> variables = new HashMap<>(instance.variables());
-        int management = Container.freePort();
-        variables.put("DAO_HTTP_PORT", Integer.toString(Container.freePort()));
+        int management = Ports.free(1)[0];
+        variables.put("DAO_HTTP_PORT", Integer.toString(Ports.free(1)[0]));
         variables.put("DAO_MANAGEMENT_PORT", Integer.toString(management));
         variables.put("DAO_DB_MIGRATE_AT_START", "false");
         variables.put("JAVA_OPTS_APPEND", options);

@@ -2,7 +2,6 @@ package com.rechain.dao.perf.bench.suite.notification;
 
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.launch.Await;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.FigureCollector;
@@ -10,12 +9,10 @@ import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongFunction;
 
@@ -62,49 +59,39 @@ public final class NotificationsBenchmark implements Benchmark {
     public void measure(Trial trial) throws Exception {
         try (MailSink mails = MailSink.start()) {
             TemporaryPlatform platform = trial.start(settings -> settings.withMail(mails.port()));
-            BenchSpace space = BenchSpace.create(platform.anonymous());
+            Space space = trial.space();
             LongFunction<PlannedRequest> lists = lists(space.id(), space.members(READERS));
             space.openProposals(OTHER_PROPOSALS);
-            SeededRecipients crowd =
-                    new SeededRecipients(
-                            new PlatformDatabases(platform.backing(), platform.gateway()));
+            SeededRecipients crowd = new SeededRecipients(platform.databases());
             crowd.join(space.id());
-            trial.warmUp(platform.gateway(), RATE, LOAD_TIME, lists);
+            trial.warmUp(RATE, LOAD_TIME, lists);
             trial.rounds(_ -> {
-                MeasuredLoad quiet =
-                        trial.load("lists alone", platform.gateway(), RATE, LOAD_TIME, lists);
+                MeasuredLoad quiet = trial.load("lists alone", RATE, LOAD_TIME, lists);
                 mails.forget();
                 UUID vote = space.openProposals(1).getFirst();
-                MeasuredLoad busy =
-                        trial.load("lists meanwhile", platform.gateway(), RATE, LOAD_TIME, lists);
-                compare(trial, PROPOSALS, LIST, busy, quiet);
-                compare(trial, FEEDS, FEED, busy, quiet);
+                MeasuredLoad busy = trial.load("lists meanwhile", RATE, LOAD_TIME, lists);
+                trial.figures()
+                        .compare(
+                                PROPOSALS,
+                                busy,
+                                quiet,
+                                load -> load.result().kind(LIST).millis(99));
+                trial.figures()
+                        .compare(FEEDS, busy, quiet, load -> load.result().kind(FEED).millis(99));
                 count(trial.figures(), crowd, vote, mails);
             });
         }
     }
 
-    private static void compare(
-            Trial trial, Target target, String kind, MeasuredLoad busy, MeasuredLoad quiet) {
-        if (trial.counts(target, busy.result()) && trial.counts(target, quiet.result())) {
-            trial.figures()
-                    .add(
-                            target,
-                            busy.result().kind(kind).millis(99),
-                            quiet.result().kind(kind).millis(99));
-        }
-    }
-
     private static void count(
-            FigureCollector figures, SeededRecipients crowd, UUID vote, MailSink mails)
-            throws SQLException {
+            FigureCollector figures, SeededRecipients crowd, UUID vote, MailSink mails) {
         // As long as a mail is not marked as sent, it can still be sent again.
         boolean complete =
                 Await.until(
                         MAX_DURATION,
                         () ->
                                 mails.recipients(SeededRecipients.NAME) == SeededRecipients.SIZE
-                                        && waitingMails(crowd) == 0);
+                                        && crowd.waitingMails() == 0);
         SeededRecipients.Told told = crowd.told(vote);
         if (!complete || told.people() < SeededRecipients.SIZE) {
             figures.missing(
@@ -120,14 +107,6 @@ public final class NotificationsBenchmark implements Benchmark {
         figures.add(DOUBLES, told.notifications() - told.people() + mails.doubles());
     }
 
-    private static long waitingMails(SeededRecipients crowd) {
-        try {
-            return crowd.waitingMails();
-        } catch (SQLException e) {
-            throw new IllegalStateException("Failed to count the waiting mails", e);
-        }
-    }
-
     private static LongFunction<PlannedRequest> lists(UUID spaceId, List<SignedIn> readers) {
         List<PlannedRequest> proposals =
                 readers.stream()
@@ -139,11 +118,6 @@ public final class NotificationsBenchmark implements Benchmark {
     }
 
     private static PlannedRequest get(String path, SignedIn reader, String kind) {
-        return new PlannedRequest(
-                        "GET",
-                        path,
-                        Map.of("Authorization", "Bearer " + reader.accessToken()),
-                        null)
-                .ofKind(kind);
+        return PlannedRequest.get(path, reader.accessToken()).ofKind(kind);
     }
 }

@@ -1,12 +1,8 @@
 package com.rechain.dao.perf.bench.suite.notification;
 
 import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.services.Schema;
-import java.nio.ByteBuffer;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.UUID;
 
 /**
@@ -53,55 +49,31 @@ record SeededRecipients(PlatformDatabases stores) {
     private static final String WAITING = "SELECT COUNT(*) FROM mail WHERE due_at IS NOT NULL";
 
     /**
-     * What the members were told of a vote.
+     * The notifications of one vote.
      *
      * @param seconds from the start of the vote until the last one was told
      */
     record Told(long notifications, long people, double seconds) {}
 
     /** Makes all of them members of a space. */
-    void join(UUID spaceId) throws SQLException {
-        try (Connection users = stores.primary(Schema.USERS)) {
-            change(users, ACCOUNTS);
-            change(users, MEMBERSHIPS, spaceId);
-            change(users, WEIGHTS, spaceId);
-        }
+    void join(UUID spaceId) {
+        Sql users = stores.sql(Schema.USERS);
+        users.execute(ACCOUNTS);
+        users.update(MEMBERSHIPS, spaceId);
+        users.update(WEIGHTS, spaceId);
     }
 
-    Told told(UUID proposalId) throws SQLException {
-        try (Connection notifications = stores.primary(Schema.NOTIFICATIONS);
-                PreparedStatement select = notifications.prepareStatement(TOLD)) {
-            select.setBytes(1, bytes(proposalId));
-            try (ResultSet row = select.executeQuery()) {
-                row.next();
-                return new Told(row.getLong(1), row.getLong(2), row.getDouble(3));
-            }
-        }
+    Told told(UUID proposalId) {
+        return stores.sql(Schema.NOTIFICATIONS)
+                .list(
+                        TOLD,
+                        row -> new Told(row.getLong(1), row.getLong(2), row.getDouble(3)),
+                        proposalId)
+                .getFirst();
     }
 
     /** How many mails are not sent, or not marked as sent. */
-    long waitingMails() throws SQLException {
-        try (Connection notifications = stores.primary(Schema.NOTIFICATIONS);
-                PreparedStatement select = notifications.prepareStatement(WAITING);
-                ResultSet row = select.executeQuery()) {
-            row.next();
-            return row.getLong(1);
-        }
-    }
-
-    private static void change(Connection connection, String sql, UUID... ids) throws SQLException {
-        try (PreparedStatement change = connection.prepareStatement(sql)) {
-            for (int i = 0; i < ids.length; i++) {
-                change.setBytes(i + 1, bytes(ids[i]));
-            }
-            change.executeUpdate();
-        }
-    }
-
-    private static byte[] bytes(UUID id) {
-        return ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(id.getMostSignificantBits())
-                .putLong(id.getLeastSignificantBits())
-                .array();
+    long waitingMails() {
+        return stores.sql(Schema.NOTIFICATIONS).number(WAITING);
     }
 }

@@ -1,11 +1,12 @@
 package com.rechain.dao.perf.bench.suite.read;
 
 import com.rechain.dao.devstack.client.ApiClient;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -25,7 +26,7 @@ final class CancellationDelays implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final ApiClient reader;
-    private final BenchSpace space;
+    private final Space space;
     private final List<UUID> live;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Future<?>> started = new ArrayList<>();
@@ -36,7 +37,7 @@ final class CancellationDelays implements AutoCloseable {
      * @param live proposals that can still be canceled, the most popular first; canceled ones are
      *     removed
      */
-    CancellationDelays(TemporaryPlatform platform, BenchSpace space, List<UUID> live) {
+    CancellationDelays(TemporaryPlatform platform, Space space, List<UUID> live) {
         this.reader = platform.anonymous();
         this.space = space;
         this.live = live;
@@ -77,7 +78,8 @@ final class CancellationDelays implements AutoCloseable {
     }
 
     private void change(UUID proposal) {
-        space.cancel(proposal);
+        Map<String, String> reason = Map.of("reason", "The benchmark changes something.");
+        space.owner().api().post("/api/v1/proposals/" + proposal + "/cancel", reason).orFail();
         long answered = System.nanoTime();
         while (!seen(proposal)) {
             if (System.nanoTime() - answered > LIMIT.toNanos()) {

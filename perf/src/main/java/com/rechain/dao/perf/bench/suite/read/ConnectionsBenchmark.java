@@ -2,7 +2,6 @@ package com.rechain.dao.perf.bench.suite.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
@@ -12,6 +11,7 @@ import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.Memory;
 import com.rechain.dao.perf.peer.Nginx;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
@@ -58,10 +58,10 @@ public final class ConnectionsBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        BenchSpace space = BenchSpace.create(platform.anonymous());
-        space.openProposals(ListBenchmark.PROPOSALS);
+        Space space = trial.space();
+        space.openProposals(WarmList.PROPOSALS);
         PlannedRequest list = PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id());
-        trial.warmUp(platform.gateway(), RATE, LOAD_TIME, _ -> list);
+        trial.warmUp(RATE, LOAD_TIME, _ -> list);
         try (Nginx nginx =
                 Nginx.forwarding(
                         platform.folder("nginx"),
@@ -87,8 +87,8 @@ public final class ConnectionsBenchmark implements Benchmark {
         trial.figures().add(LOST, ourResult.lost() + (double) ourResult.loaded().result().failed());
         trial.figures().add(RESIDENT, ourResult.bytes() / (double) (1 << 20));
         trial.figures().add(EACH_ONE, each(ours, ourResult), each(theirs, theirResult));
-        if (trial.counts(P99, ourResult.loaded().result())) {
-            trial.figures().add(P99, ourResult.loaded().result().millis(99));
+        if (trial.figures().counts(P99, ourResult.loaded())) {
+            trial.figures().add(P99, ourResult.loaded().millis(99));
             trial.figures().cost(P99, ourResult.loaded());
         }
     }

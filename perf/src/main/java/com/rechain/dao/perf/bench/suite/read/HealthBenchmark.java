@@ -44,19 +44,14 @@ public final class HealthBenchmark implements Benchmark {
                 Nginx proxy =
                         Nginx.forwarding(folder.resolve("proxy"), new byte[0], origin.address())) {
             PlannedRequest health = PlannedRequest.get("/health");
-            trial.warmUp(platform.gateway(), RATE, LOAD_TIME, _ -> health);
+            trial.warmUp(RATE, LOAD_TIME, _ -> health);
             trial.load("warm-up, nginx", proxy.address(), RATE, LOAD_TIME, _ -> health);
             trial.rounds(_ -> {
-                MeasuredLoad ours =
-                        trial.load("health", platform.gateway(), RATE, LOAD_TIME, _ -> health);
+                MeasuredLoad ours = trial.load("health", RATE, LOAD_TIME, _ -> health);
                 PlannedRequest file = PlannedRequest.get("/");
                 MeasuredLoad theirs =
                         trial.load("nginx", proxy.address(), RATE, LOAD_TIME, _ -> file);
-                if (trial.counts(P99, ours.result()) && trial.counts(P99, theirs.result())) {
-                    trial.figures().add(P50, ours.result().millis(50), theirs.result().millis(50));
-                    trial.figures().add(P99, ours.result().millis(99), theirs.result().millis(99));
-                    trial.figures().cost(P99, ours);
-                }
+                trial.figures().latency(P50, P99, ours, theirs);
             });
         }
     }

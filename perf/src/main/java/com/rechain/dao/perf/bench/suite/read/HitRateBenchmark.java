@@ -1,6 +1,5 @@
 package com.rechain.dao.perf.bench.suite.read;
 
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
@@ -8,10 +7,9 @@ import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.PrometheusMetrics;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
-import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +18,7 @@ import java.util.function.LongFunction;
 
 /** Measures the share of reads that caches answer while some proposals change. */
 public final class HitRateBenchmark implements Benchmark {
+    // Figure.RISING names this figure.
     private static final Target HITS = Target.of("reads that met a cache", "%");
     private static final Target LOADS = Target.of("loads of a proposal for a change", "").atMost(1);
     private static final Target STALE = Target.of("p99 of a change to be seen", "ms").atMost(1_000);
@@ -50,10 +49,8 @@ public final class HitRateBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform =
-                trial.start(settings ->
-                        settings.withVariable(
-                                ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_CACHE_TTL", "PT1H"));
-        BenchSpace space = BenchSpace.create(platform.anonymous());
+                trial.startWith(ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_CACHE_TTL", "PT1H");
+        Space space = trial.space();
         int changes = (int) (RATE * LOAD_TIME.toSeconds() / REQUESTS_PER_CHANGE);
         int proposals = KEPT_PROPOSALS + changes * trial.roundCount();
         List<UUID> live = new ArrayList<>(space.openProposals(proposals));
@@ -63,30 +60,24 @@ public final class HitRateBenchmark implements Benchmark {
                 live.stream().map(id -> PlannedRequest.get("/api/v1/proposals/" + id)).toList();
         Zipf zipf = new Zipf(proposals, 11);
         trial.warmUp(
-                platform.gateway(),
                 RATE,
                 LOAD_TIME,
                 n -> n % REQUESTS_PER_LIST == 1 ? list : pages.get((int) (n % proposals)));
         trial.rounds(_ ->
                 round(
                         trial,
-                        platform,
                         new CancellationDelays(platform, space, live),
                         n -> n % REQUESTS_PER_LIST == 1 ? list : pages.get(zipf.next())));
     }
 
     private static void round(
-            Trial trial,
-            TemporaryPlatform platform,
-            CancellationDelays changes,
-            LongFunction<PlannedRequest> reads)
+            Trial trial, CancellationDelays changes, LongFunction<PlannedRequest> reads)
             throws Exception {
-        PrometheusMetrics before = metrics(platform);
+        PrometheusMetrics before = trial.platform().metrics(ServiceName.PROPOSAL_SERVICE);
         try (changes) {
             MeasuredLoad loaded =
                     trial.load(
                             "reads",
-                            platform.gateway(),
                             RATE,
                             LOAD_TIME,
                             n -> {
@@ -96,20 +87,20 @@ public final class HitRateBenchmark implements Benchmark {
                                 return reads.apply(n);
                             });
             changes.await();
-            recordFigures(trial, loaded, changes, before, metrics(platform));
+            recordFigures(
+                    trial,
+                    loaded,
+                    changes,
+                    trial.platform().metrics(ServiceName.PROPOSAL_SERVICE).since(before));
         }
     }
 
     private static void recordFigures(
-            Trial trial,
-            MeasuredLoad loaded,
-            CancellationDelays changes,
-            PrometheusMetrics before,
-            PrometheusMetrics after) {
+            Trial trial, MeasuredLoad loaded, CancellationDelays changes, PrometheusMetrics grown) {
         double reads = loaded.result().sent() + (double) changes.reads();
-        double pages = loads(after, "proposals") - loads(before, "proposals");
-        double lists = loads(after, "proposal-lists") - loads(before, "proposal-lists");
-        if (trial.counts(HITS, loaded.result())) {
+        double pages = loads(grown, "proposals");
+        double lists = loads(grown, "proposal-lists");
+        if (trial.figures().counts(HITS, loaded)) {
             trial.figures().add(HITS, 100 * (1 - (pages + lists) / reads));
             trial.figures().cost(HITS, loaded);
         }
@@ -123,11 +114,5 @@ public final class HitRateBenchmark implements Benchmark {
 
     private static double loads(PrometheusMetrics metrics, String cache) {
         return metrics.sum(COUNT, "cache=\"" + cache + "\"");
-    }
-
-    private static PrometheusMetrics metrics(TemporaryPlatform platform)
-            throws IOException, InterruptedException {
-        return PrometheusMetrics.of(
-                URI.create(platform.instance(ServiceName.PROPOSAL_SERVICE).managementUrl()));
     }
 }

@@ -6,14 +6,17 @@ import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.cli.Programs;
 import com.rechain.dao.perf.measure.CompilerTime;
 import com.rechain.dao.perf.measure.CpuTime;
 import com.rechain.dao.perf.measure.WarmUp;
-import com.rechain.dao.perf.peer.CpuPinning;
+import com.rechain.dao.perf.peer.ExternalProgram;
+import com.rechain.dao.perf.peer.MissingToolException;
 import com.rechain.dao.perf.peer.Nginx;
 import com.rechain.dao.perf.peer.Wrk;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,9 +62,7 @@ public final class ProxyBenchmark implements Benchmark {
         try (Nginx origin = Nginx.origin(folder, ANSWER.getBytes(UTF_8))) {
             String upstream = origin.address() + ";health=" + origin.address() + "/ready";
             TemporaryPlatform platform =
-                    trial.start(settings ->
-                            settings.withVariable(
-                                    ServiceName.GATEWAY, "DAO_GATEWAY_PROPOSAL_SERVICE", upstream));
+                    trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_PROPOSAL_SERVICE", upstream);
             try (Nginx nginx =
                     Nginx.forwarding(platform.folder("nginx"), new byte[0], origin.address())) {
                 measure(trial, platform, origin, nginx);
@@ -77,9 +78,9 @@ public final class ProxyBenchmark implements Benchmark {
                         platform.gateway(),
                         platform.pids(ServiceName.GATEWAY).getFirst());
         Side theirs = new Side("nginx", nginx.address(), nginx.worker());
-        CpuPinning.pin(ours.pid(), PROXY_CORE);
-        CpuPinning.pin(theirs.pid(), PROXY_CORE);
-        CpuPinning.pin(origin.worker(), OTHER_CORE);
+        pin(ours.pid(), PROXY_CORE);
+        pin(theirs.pid(), PROXY_CORE);
+        pin(origin.worker(), OTHER_CORE);
         WarmUp.until(
                 () -> CompilerTime.of(List.of(ours.pid())),
                 trial.warmUpLimit(),
@@ -112,5 +113,10 @@ public final class ProxyBenchmark implements Benchmark {
 
     private static URI path(Side side) {
         return side.target().resolve("/api/v1/proposals");
+    }
+
+    /** Pins all threads of a process to one core. */
+    private static void pin(long pid, int core) throws IOException, MissingToolException {
+        Programs.run(ExternalProgram.TASKSET.require(), "-a", "-c", "-p", core, pid);
     }
 }

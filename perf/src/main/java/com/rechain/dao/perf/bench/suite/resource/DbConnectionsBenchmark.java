@@ -7,11 +7,8 @@ import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.MixedRequests;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 
 /** Measures how many database connections the services open when the platform is overloaded. */
@@ -41,13 +38,12 @@ public final class DbConnectionsBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        MixedRequests requests = MixedRequests.of(platform);
-        trial.warmUp(platform.gateway(), NORMAL_RATE, LOAD_TIME, requests.mix());
+        MixedRequests requests = MixedRequests.of(trial.space());
+        trial.warmUp(NORMAL_RATE, LOAD_TIME, requests.mix());
         trial.rounds(_ -> {
-            resetStatus(platform.backing().primary());
-            resetStatus(platform.backing().replica());
-            MeasuredLoad loaded =
-                    trial.load("mix", platform.gateway(), TOO_MUCH, LOAD_TIME, requests.mix(400));
+            Sql.on(platform.backing().primary()).execute("FLUSH STATUS");
+            Sql.on(platform.backing().replica()).execute("FLUSH STATUS");
+            MeasuredLoad loaded = trial.load("mix", TOO_MUCH, LOAD_TIME, requests.mix(400));
             long primary = mostUsed(platform.backing().primary());
             long replica = mostUsed(platform.backing().replica());
             trial.figures().add(MAX_CONNECTIONS, (double) (primary + replica));
@@ -56,20 +52,8 @@ public final class DbConnectionsBenchmark implements Benchmark {
         });
     }
 
-    private static void resetStatus(Database database) throws SQLException {
-        try (Connection connection = database.connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute("FLUSH STATUS");
-        }
-    }
-
-    private static long mostUsed(Database database) throws SQLException {
-        try (Connection connection = database.connect();
-                Statement statement = connection.createStatement();
-                ResultSet row =
-                        statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Max_used_connections'")) {
-            row.next();
-            return row.getLong(2) - OUR_OWN;
-        }
+    private static long mostUsed(Database database) {
+        String status = "SHOW GLOBAL STATUS LIKE 'Max_used_connections'";
+        return Sql.on(database).list(status, row -> row.getLong(2)).getFirst() - OUR_OWN;
     }
 }

@@ -2,7 +2,6 @@ package com.rechain.dao.perf.bench.suite.resource;
 
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
@@ -10,9 +9,8 @@ import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.services.ServiceName;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -47,44 +45,34 @@ public final class FloodBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-        TemporaryPlatform platform =
-                trial.start(settings ->
-                        settings.withVariable(
-                                ServiceName.GATEWAY, "DAO_GATEWAY_RATE_LIMITS_FACTOR", "1"));
-        BenchSpace space = BenchSpace.create(platform.anonymous());
+        trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_RATE_LIMITS_FACTOR", "1");
+        Space space = trial.space();
         List<SignedIn> all = space.members(MEMBERS + trial.roundCount() + 1);
         List<SignedIn> members = all.subList(0, MEMBERS);
         List<UUID> proposals = space.openProposals(PROPOSALS);
         LongFunction<PlannedRequest> usual = usual(space, members, proposals);
-        URI gateway = platform.gateway();
         // Each member sends the requests of the flood a few times, so that their code is compiled.
         trial.load(
                 "warm-up",
-                gateway,
                 10,
                 LOAD_TIME,
                 n -> flood(n, members.get((int) (n % MEMBERS)), members, proposals));
-        trial.load("warm-up", gateway, 2 * RATE, WARM_UP, usual);
+        trial.load("warm-up", 2 * RATE, WARM_UP, usual);
         trial.rounds(round -> {
             SignedIn flooder = all.get(MEMBERS + round);
-            LoadResult quiet =
-                    trial.load("members alone", gateway, RATE, LOAD_TIME, usual).result();
+            MeasuredLoad quiet = trial.load("members alone", RATE, LOAD_TIME, usual);
             CompletableFuture<MeasuredLoad> flooding =
                     CompletableFuture.supplyAsync(
                             () ->
                                     trial.load(
                                             "flood",
-                                            gateway,
                                             FLOOD_RATE,
                                             LOAD_TIME,
                                             n -> flood(n, flooder, members, proposals)),
                             Thread.ofPlatform()::start);
-            LoadResult during =
-                    trial.load("members meanwhile", gateway, RATE, LOAD_TIME, usual).result();
+            MeasuredLoad during = trial.load("members meanwhile", RATE, LOAD_TIME, usual);
             LoadResult flood = flooding.join().result();
-            if (trial.counts(P99, quiet) && trial.counts(P99, during)) {
-                trial.figures().add(P99, during.millis(99), quiet.millis(99));
-            }
+            trial.figures().compare(P99, during, quiet, load -> load.millis(99));
             trial.figures().add(ADMITTED, 100.0 * flood.succeeded() / flood.sent());
             trial.figures().note("answers to the flood: " + flood.statuses());
         });
@@ -92,7 +80,7 @@ public final class FloodBenchmark implements Benchmark {
 
     /** Of five requests, one is a ballot, one reads comments, and three list proposals. */
     private static LongFunction<PlannedRequest> usual(
-            BenchSpace space, List<SignedIn> members, List<UUID> proposals) {
+            Space space, List<SignedIn> members, List<UUID> proposals) {
         BallotRequests votes = new BallotRequests(members, proposals);
         return n -> {
             String token = members.get((int) (n / 5 % MEMBERS)).accessToken();

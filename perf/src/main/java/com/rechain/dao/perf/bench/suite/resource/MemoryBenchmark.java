@@ -34,10 +34,10 @@ public final class MemoryBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        MixedRequests requests = MixedRequests.of(platform);
-        trial.warmUp(platform.gateway(), 1_000, LOAD_TIME, requests.mix());
+        MixedRequests requests = MixedRequests.of(trial.space());
+        trial.warmUp(1_000, LOAD_TIME, requests.mix());
         trial.rounds(number -> {
-            trial.load("mix", platform.gateway(), 1_000, LOAD_TIME, requests.mix());
+            trial.load("mix", 1_000, LOAD_TIME, requests.mix());
             trial.figures().add(SUM, sum(trial, platform, number));
         });
     }

@@ -7,7 +7,6 @@ import com.rechain.dao.perf.bench.trial.MixedRequests;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.LoadResult;
-import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -43,30 +42,24 @@ public final class MixedBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-        TemporaryPlatform platform = trial.start();
-        MixedRequests requests = MixedRequests.of(platform);
-        trial.warmUp(platform.gateway(), NORMAL_RATE / 2.0, LOAD_TIME, requests.mostlyWrites());
-        trial.warmUp(platform.gateway(), NORMAL_RATE, LOAD_TIME, requests.mix());
+        trial.start();
+        MixedRequests requests = MixedRequests.of(trial.space());
+        trial.warmUp(NORMAL_RATE / 2.0, LOAD_TIME, requests.mostlyWrites());
+        trial.warmUp(NORMAL_RATE, LOAD_TIME, requests.mix());
         trial.rounds(_ -> {
-            MeasuredLoad usual =
-                    trial.load("mix", platform.gateway(), NORMAL_RATE, LOAD_TIME, requests.mix());
-            if (trial.counts(BUSY, usual.result())) {
+            MeasuredLoad usual = trial.load("mix", NORMAL_RATE, LOAD_TIME, requests.mix());
+            if (trial.figures().counts(BUSY, usual)) {
                 trial.figures().add(BUSY, 100 * usual.busy());
                 trial.figures().cost(BUSY, usual);
                 trial.figures().note("CPU µs/request at 1,000/s: " + usual.breakdown());
             }
-            highLoad(trial, platform, requests);
+            highLoad(trial, requests);
         });
     }
 
-    private static void highLoad(Trial trial, TemporaryPlatform platform, MixedRequests requests) {
+    private static void highLoad(Trial trial, MixedRequests requests) {
         MeasuredLoad loaded =
-                trial.load(
-                        "mix",
-                        platform.gateway(),
-                        HIGH_RATE,
-                        LOAD_TIME,
-                        requests.mix(HIGH_RATE / SIGN_INS));
+                trial.load("mix", HIGH_RATE, LOAD_TIME, requests.mix(HIGH_RATE / SIGN_INS));
         LoadResult result = loaded.result();
         if (!result.counts()) {
             trial.figures()

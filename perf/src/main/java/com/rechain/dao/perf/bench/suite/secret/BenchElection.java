@@ -2,12 +2,11 @@ package com.rechain.dao.perf.bench.suite.secret;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
-import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.perf.bench.trial.SeededSessions;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.platform.Space;
-import com.rechain.dao.perf.seed.Seeding;
 import com.rechain.dao.perf.seed.layout.SeedLayout;
 import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.services.Schema;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -44,27 +42,26 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
             throws SQLException, InterruptedException {
         SeedSize size =
                 new SeedSize(voters, 10, 0, 0, 1, Instant.now().truncatedTo(ChronoUnit.DAYS));
-        SeedLayout layout = new SeedLayout(size);
-        new Seeding(stores, System.out).seed(size);
-        SeededSessions.open(stores);
+        SeedLayout layout = SeededSessions.seed(stores, size);
         ApiClient anonymous = stores.anonymous().trying(5);
-        List<String> tokens = each(voters, n -> signIn(anonymous, layout.accountId(0, n)));
+        List<String> tokens =
+                each(
+                        voters,
+                        n ->
+                                SeededSessions.refresh(
+                                                anonymous,
+                                                SeededSessions.cookie(layout.accountId(0, n)))
+                                        .text("accessToken"));
         ApiClient owner = anonymous.as(tokens.getFirst());
         Instant endsAt = Instant.now().plus(length);
-        String id =
-                owner.post("/api/v1/proposals", draft(layout.ids().space(0), endsAt))
-                        .orFail()
-                        .text("id");
-        owner.post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();
+        UUID id = Space.publish(owner, draft(layout.ids().space(0), endsAt));
         String path = "/api/v1/proposals/" + id + "/ballot/credential";
-        if (!Await.until(Duration.ofMinutes(5), () -> owner.get(path).succeeded())) {
-            throw new IllegalStateException("the secret vote did not open");
-        }
+        Space.awaitReadable(owner, path, Duration.ofMinutes(5));
         Election election = Election.parse(owner.get(path).text("election"));
         System.out.println("  encrypting the ballots");
         return new BenchElection(
                 stores,
-                UUID.fromString(id),
+                id,
                 endsAt,
                 each(
                         voters,
@@ -90,21 +87,17 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
     double cast(List<Voter> some, LongAdder stored) {
         long began = System.nanoTime();
         ApiClient anonymous = stores.anonymous().trying(5);
-        Space.inParallel(
-                some.stream()
-                        .<Callable<Reply>>map(one ->
-                                () -> {
-                                    Reply reply =
-                                            anonymous
-                                                    .as(one.token)
-                                                    .put(
-                                                            path("/ballot"),
-                                                            Map.of("encrypted", one.ballot))
-                                                    .orFail();
-                                    stored.increment();
-                                    return reply;
-                                })
-                        .toList());
+        Parallel.map(
+                some,
+                one -> {
+                    Reply reply =
+                            anonymous
+                                    .as(one.token)
+                                    .put(path("/ballot"), Map.of("encrypted", one.ballot))
+                                    .orFail();
+                    stored.increment();
+                    return reply;
+                });
         return some.size() * 1e9 / (System.nanoTime() - began);
     }
 
@@ -119,30 +112,19 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         return voters.stream()
                 .limit(count)
                 .map(one ->
-                        PlannedRequest.put(
-                                path("/ballot"),
-                                one.token,
-                                Messages.object()
-                                        .put(
-                                                "encrypted",
-                                                EncryptedBallot.encrypt(
-                                                        election,
-                                                        one.credential,
-                                                        List.of(List.of(1, 1, 0))))
-                                        .toString()))
+                        request(
+                                one,
+                                EncryptedBallot.encrypt(
+                                        election, one.credential, List.of(List.of(1, 1, 0)))))
                 .toList();
     }
 
     /** Moves the end to now. Returns the seconds until the result can be read. */
-    double close() throws SQLException {
-        String which =
-                " = UTC_TIMESTAMP(6) WHERE proposal_id = UNHEX('%s')"
-                        .formatted(id.toString().replace("-", ""));
+    double close() {
+        String which = " = UTC_TIMESTAMP(6) WHERE proposal_id = ?";
         long began = System.nanoTime();
-        stores.change(
-                Schema.VOTING,
-                "UPDATE box SET ends_at" + which,
-                "UPDATE secret_election SET due_at" + which);
+        stores.sql(Schema.VOTING).update("UPDATE box SET ends_at" + which, id);
+        stores.sql(Schema.VOTING).update("UPDATE secret_election SET due_at" + which, id);
         awaitResult();
         return (System.nanoTime() - began) / 1e9;
     }
@@ -150,10 +132,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
     /** The request that casts the ballot of the voter {@code n}. */
     PlannedRequest ballot(long n) {
         Voter voter = voters.get((int) n);
-        return PlannedRequest.put(
-                path("/ballot"),
-                voter.token,
-                Messages.object().put("encrypted", voter.ballot).toString());
+        return request(voter, voter.ballot);
     }
 
     /** The number of ballots, once there is a result. */
@@ -163,10 +142,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
     }
 
     private void awaitResult() {
-        ApiClient anonymous = stores.anonymous();
-        if (!Await.until(Duration.ofMinutes(5), () -> anonymous.get(path("/result")).succeeded())) {
-            throw new IllegalStateException("the secret vote has no result");
-        }
+        Space.awaitReadable(stores.anonymous(), path("/result"), Duration.ofMinutes(5));
     }
 
     /** Saves the file of the archive that belenios-tool reads. */
@@ -188,6 +164,11 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         return "/api/v1/proposals/" + id + rest;
     }
 
+    private PlannedRequest request(Voter voter, String encrypted) {
+        String body = Messages.object().put("encrypted", encrypted).toString();
+        return PlannedRequest.put(path("/ballot"), voter.token, body);
+    }
+
     private static Map<String, Object> draft(UUID spaceId, Instant endsAt) {
         return Map.of(
                 "spaceId",
@@ -204,19 +185,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
                 endsAt.toString());
     }
 
-    private static String signIn(ApiClient anonymous, UUID accountId) {
-        return anonymous
-                .with("Cookie", SeededSessions.cookie(accountId))
-                .with("X-Requested-With", "bench")
-                .send("POST", "/api/v1/auth/refresh", null)
-                .orFail()
-                .text("accessToken");
-    }
-
     private static <T> List<T> each(int voters, IntFunction<T> ofVoter) {
-        return Space.inParallel(
-                IntStream.range(0, voters)
-                        .<Callable<T>>mapToObj(n -> () -> ofVoter.apply(n))
-                        .toList());
+        return Parallel.map(IntStream.range(0, voters).boxed().toList(), ofVoter::apply);
     }
 }

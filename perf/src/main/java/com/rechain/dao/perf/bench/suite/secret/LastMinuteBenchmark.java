@@ -1,17 +1,15 @@
 package com.rechain.dao.perf.bench.suite.secret;
 
 import com.rechain.dao.perf.bench.trial.BallotRequests;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.LoadResult;
-import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -47,39 +45,21 @@ public final class LastMinuteBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform =
-                trial.start(settings ->
-                        settings.withVariable(
-                                ServiceName.PROPOSAL_SERVICE,
-                                "DAO_PROPOSAL_MIN_VOTING_PERIOD",
-                                "PT1S"));
-        URI gateway = platform.gateway();
-        BenchElection election =
-                BenchElection.open(
-                        new PlatformDatabases(platform.backing(), gateway), EARLY + LATE, LENGTH);
-        BenchSpace space = BenchSpace.create(platform.anonymous().trying(10));
+                trial.startWith(
+                        ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_MIN_VOTING_PERIOD", "PT1S");
+        BenchElection election = BenchElection.open(platform.databases(), EARLY + LATE, LENGTH);
+        Space space = Space.create(platform.anonymous().trying(10), "bench", "Bench");
         BallotRequests open = new BallotRequests(space.members(20), space.openProposals(10));
         election.cast(election.voters().subList(LATE, LATE + EARLY), new LongAdder());
-        trial.load("warm-up", gateway, OPEN_RATE, untilRush(election).minus(RUSH), open::next);
+        trial.load("warm-up", OPEN_RATE, untilRush(election).minus(RUSH), open::next);
         Thread.sleep(untilRush(election));
-
         CompletableFuture<MeasuredLoad> beside =
                 CompletableFuture.supplyAsync(() ->
-                        trial.load(
-                                "open votes",
-                                gateway,
-                                OPEN_RATE,
-                                RUSH.multipliedBy(2),
-                                open::next));
+                        trial.load("open votes", OPEN_RATE, RUSH.multipliedBy(2), open::next));
         LoadResult rush =
-                trial.load(
-                                "secret votes",
-                                gateway,
-                                (double) LATE / RUSH.toSeconds(),
-                                RUSH,
-                                election::ballot)
+                trial.load("secret votes", (double) LATE / RUSH.toSeconds(), RUSH, election::ballot)
                         .result();
-
-        trial.figures().add(OPEN, beside.join().result().millis(99));
+        trial.figures().add(OPEN, beside.join().millis(99));
         trial.figures().add(WAITED, rush.millis(99));
         trial.figures().add(LIMITED, rush.statuses().getOrDefault(429, 0L));
         trial.figures().add(MISSED, EARLY + LATE - election.counted());

@@ -1,19 +1,16 @@
 package com.rechain.dao.perf.bench.suite.secret;
 
 import com.rechain.dao.perf.bench.trial.BallotRequests;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.bench.trial.VerifierRun;
-import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,11 +57,8 @@ public final class SecretBenchmark implements Benchmark {
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.startUntrained(trial.root());
         BenchElection election =
-                BenchElection.open(
-                        new PlatformDatabases(platform.backing(), platform.gateway()),
-                        BenchElection.VOTERS,
-                        Duration.ofHours(2));
-        BenchSpace space = BenchSpace.create(platform.anonymous().trying(10));
+                BenchElection.open(platform.databases(), BenchElection.VOTERS, Duration.ofHours(2));
+        Space space = Space.create(platform.anonymous().trying(10), "bench", "Bench");
         BallotRequests open = new BallotRequests(space.members(20), space.openProposals(10));
         List<PlannedRequest> forged = election.forged(FLOOD_RATE * 2);
         LongFunction<PlannedRequest> falseProofs = n -> forged.get((int) (n % forged.size()));
@@ -74,27 +68,25 @@ public final class SecretBenchmark implements Benchmark {
                                 .subList(
                                         n * BenchElection.VOTERS / (trial.roundCount() + 1),
                                         (n + 1) * BenchElection.VOTERS / (trial.roundCount() + 1));
-        URI gateway = platform.gateway();
         election.cast(part.apply(0), new LongAdder());
-        trial.warmUp(gateway, OPEN_RATE * 4, LOAD_TIME, open::next);
-        trial.warmUp(gateway, FLOOD_RATE, LOAD_TIME, falseProofs);
+        trial.warmUp(OPEN_RATE * 4, LOAD_TIME, open::next);
+        trial.warmUp(FLOOD_RATE, LOAD_TIME, falseProofs);
         trial.rounds(round -> {
             List<BenchElection.Voter> voters = part.apply(round);
             int third = voters.size() / 3;
             trial.figures().add(VOTES, election.cast(voters.subList(0, third), new LongAdder()));
-            openVotes(trial, ALONE, gateway, open);
+            openVotes(trial, ALONE, open);
             CompletableFuture<MeasuredLoad> flood =
-                    CompletableFuture.supplyAsync(() ->
-                            trial.load(
-                                    "false proofs", gateway, FLOOD_RATE, LOAD_TIME, falseProofs));
-            openVotes(trial, FLOODED, gateway, open);
+                    CompletableFuture.supplyAsync(
+                            () -> trial.load("false proofs", FLOOD_RATE, LOAD_TIME, falseProofs));
+            openVotes(trial, FLOODED, open);
             flood.join();
             LongAdder stored = new LongAdder();
             long began = System.nanoTime();
             CompletableFuture<Double> rest =
                     CompletableFuture.supplyAsync(
                             () -> election.cast(voters.subList(third, voters.size()), stored));
-            openVotes(trial, BESIDE, gateway, open);
+            openVotes(trial, BESIDE, open);
             trial.figures().add(YIELDING, stored.sum() * 1e9 / (System.nanoTime() - began));
             rest.join();
         });
@@ -102,11 +94,10 @@ public final class SecretBenchmark implements Benchmark {
         verify(trial, election.publicData(platform.folder("election")));
     }
 
-    private static void openVotes(Trial trial, Target target, URI gateway, BallotRequests open) {
-        LoadResult result =
-                trial.load("open votes", gateway, OPEN_RATE, LOAD_TIME, open::next).result();
-        if (trial.counts(target, result)) {
-            trial.figures().add(target, result.millis(99));
+    private static void openVotes(Trial trial, Target target, BallotRequests open) {
+        MeasuredLoad load = trial.load("open votes", OPEN_RATE, LOAD_TIME, open::next);
+        if (trial.figures().counts(target, load)) {
+            trial.figures().add(target, load.millis(99));
         }
     }
 

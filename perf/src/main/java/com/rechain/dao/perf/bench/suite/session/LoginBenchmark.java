@@ -1,7 +1,6 @@
 package com.rechain.dao.perf.bench.suite.session;
 
 import com.rechain.dao.devstack.client.SignedIn;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.FigureCollector;
@@ -12,7 +11,7 @@ import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.load.ResponseStatistics;
 import com.rechain.dao.perf.peer.RawHashes;
-import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.perf.platform.Space;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -62,15 +61,15 @@ public final class LoginBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-        TemporaryPlatform platform = trial.start();
-        BenchSpace space = BenchSpace.create(platform.anonymous());
+        trial.start();
+        Space space = trial.space();
         LongFunction<PlannedRequest> logins = logins(space.members(MEMBERS));
         space.openProposals(20);
         PlannedRequest list =
                 PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id()).ofKind("list");
         RawHashes raw = new RawHashes();
-        trial.warmUp(platform.gateway(), 500, CALM, _ -> list);
-        trial.warmUp(platform.gateway(), 25, CALM, logins);
+        trial.warmUp(500, CALM, _ -> list);
+        trial.warmUp(25, CALM, logins);
         trial.rounds(_ -> {
             Histogram hashes = raw.measure(HASHING);
             Histogram paced = raw.measure(CALM, Duration.ofSeconds(1).dividedBy(CALM_RATE));
@@ -80,36 +79,30 @@ public final class LoginBenchmark implements Benchmark {
                     CALM_RATE,
                     millis(hashes, 50),
                     hashes.getTotalCount() / (double) HASHING.toSeconds());
-            calm(trial, platform, logins, paced);
-            flood(trial, platform, logins, list, hashes);
+            calm(trial, logins, paced);
+            flood(trial, logins, list, hashes);
         });
     }
 
-    private static void calm(
-            Trial trial,
-            TemporaryPlatform platform,
-            LongFunction<PlannedRequest> logins,
-            Histogram hashes) {
-        MeasuredLoad loaded = trial.load("logins", platform.gateway(), CALM_RATE, CALM, logins);
-        if (trial.counts(P50, loaded.result()) && trial.counts(P99, loaded.result())) {
-            trial.figures().add(P50, loaded.result().millis(50), millis(hashes, 50));
-            trial.figures().add(P99, loaded.result().millis(99));
+    private static void calm(Trial trial, LongFunction<PlannedRequest> logins, Histogram hashes) {
+        MeasuredLoad loaded = trial.load("logins", CALM_RATE, CALM, logins);
+        if (trial.figures().counts(P50, loaded) && trial.figures().counts(P99, loaded)) {
+            trial.figures().add(P50, loaded.millis(50), millis(hashes, 50));
+            trial.figures().add(P99, loaded.millis(99));
             trial.figures().cost(P50, loaded);
         }
     }
 
     private static void flood(
             Trial trial,
-            TemporaryPlatform platform,
             LongFunction<PlannedRequest> logins,
             PlannedRequest list,
             Histogram hashes) {
         int lists = FLOOD_RATE * (5 - LOGINS_OF_FIVE) / 5;
-        MeasuredLoad quiet = trial.load("lists alone", platform.gateway(), lists, FLOOD, _ -> list);
+        MeasuredLoad quiet = trial.load("lists alone", lists, FLOOD, _ -> list);
         MeasuredLoad flooded =
                 trial.load(
                         "lists and many logins",
-                        platform.gateway(),
                         FLOOD_RATE,
                         FLOOD,
                         n -> n % 5 < LOGINS_OF_FIVE ? logins.apply(n / 5) : list);
@@ -123,9 +116,8 @@ public final class LoginBenchmark implements Benchmark {
                 THROUGHPUT, done / seconds, hashes.getTotalCount() / (double) HASHING.toSeconds());
         figures.add(TURNED_AWAY, millis(login.latency(429), 99));
         figures.note("sign-ins during a flood by status: " + login.statuses());
-        if (trial.counts(OTHERS, quiet.result())) {
-            figures.add(
-                    OTHERS, flooded.result().kind("list").millis(99), quiet.result().millis(99));
+        if (trial.figures().counts(OTHERS, quiet)) {
+            figures.add(OTHERS, flooded.result().kind("list").millis(99), quiet.millis(99));
         }
     }
 

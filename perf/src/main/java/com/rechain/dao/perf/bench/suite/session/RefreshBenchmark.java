@@ -1,7 +1,6 @@
 package com.rechain.dao.perf.bench.suite.session;
 
 import com.rechain.dao.devstack.client.SignedIn;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
@@ -72,33 +71,21 @@ public final class RefreshBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        BenchSpace space = BenchSpace.create(platform.anonymous());
+        Space space = trial.space();
         Sessions sessions = new Sessions();
         for (SignedIn member : space.members(SESSIONS)) {
             sessions.keep(setCookie(platform, member));
         }
-        trial.warmUp(platform.gateway(), RATE, LOAD_TIME, _ -> sessions.next());
+        trial.warmUp(RATE, LOAD_TIME, _ -> sessions.next());
         trial.rounds(_ -> {
-            MeasuredLoad loaded =
-                    trial.load(
-                            "refresh", platform.gateway(), RATE, LOAD_TIME, _ -> sessions.next());
-            if (trial.counts(P50, loaded.result()) && trial.counts(P99, loaded.result())) {
-                trial.figures().add(P50, loaded.result().millis(50));
-                trial.figures().add(P99, loaded.result().millis(99));
-                trial.figures().cost(P99, loaded);
-            }
+            MeasuredLoad loaded = trial.load("refresh", RATE, LOAD_TIME, _ -> sessions.next());
+            trial.figures().latency(P50, P99, loaded, null);
         });
     }
 
     private static String setCookie(TemporaryPlatform platform, SignedIn member) {
         return platform.anonymous()
-                .post(
-                        "/api/v1/auth/login",
-                        Map.of(
-                                "email",
-                                member.handle() + "@example.org",
-                                "password",
-                                Space.PASSWORD))
+                .post("/api/v1/auth/login", Space.credentials(member.handle()))
                 .orFail()
                 .header("Set-Cookie");
     }

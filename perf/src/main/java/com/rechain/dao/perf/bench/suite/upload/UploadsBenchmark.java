@@ -2,7 +2,6 @@ package com.rechain.dao.perf.bench.suite.upload;
 
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
@@ -10,10 +9,10 @@ import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.peer.ImageMagick;
 import com.rechain.dao.perf.peer.MissingToolException;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.perf.workload.Photographs;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -71,28 +70,26 @@ public final class UploadsBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        URI gateway = platform.gateway();
-        BenchSpace space = BenchSpace.create(platform.anonymous());
+        Space space = trial.space();
         List<SignedIn> members = space.members(MEMBERS);
         BallotRequests ballots = new BallotRequests(members, space.openProposals(PROPOSALS));
         PictureUploads shrunken = new PictureUploads(space.id(), members, Photographs::shrunken);
         PictureUploads originals = new PictureUploads(space.id(), members, Photographs::original);
         Optional<ImageMagick> peer = peer(trial, platform);
         for (int rate : COLD) {
-            trial.load("warm-up", gateway, rate, WARM_UP, ballots::next);
+            trial.load("warm-up", rate, WARM_UP, ballots::next);
         }
-        trial.warmUp(gateway, VOTE_RATE, WARM_UP, ballots::next);
+        trial.warmUp(VOTE_RATE, WARM_UP, ballots::next);
         // Otherwise the first round would measure the compilers of the code for uploads.
         try (Uploaders uploaders = Uploaders.start(UPLOADERS, shrunken::send)) {
-            trial.warmUp(gateway, VOTE_RATE, WARM_UP, ballots::next);
+            trial.warmUp(VOTE_RATE, WARM_UP, ballots::next);
             uploaders.stop();
         }
-        trial.warmUp(
-                gateway, SHRUNKEN_RATE, WARM_UP, n -> (n % 5 == 0 ? originals : shrunken).next(n));
+        trial.warmUp(SHRUNKEN_RATE, WARM_UP, n -> (n % 5 == 0 ? originals : shrunken).next(n));
         trial.rounds(_ -> {
-            upload(trial, gateway, SHRUNKEN, SHRUNKEN_RATE, shrunken, peer);
-            upload(trial, gateway, ORIGINAL, ORIGINAL_RATE, originals, peer);
-            vote(trial, gateway, ballots, shrunken);
+            upload(trial, SHRUNKEN, SHRUNKEN_RATE, shrunken, peer);
+            upload(trial, ORIGINAL, ORIGINAL_RATE, originals, peer);
+            vote(trial, ballots, shrunken);
         });
     }
 
@@ -108,19 +105,18 @@ public final class UploadsBenchmark implements Benchmark {
 
     private static void upload(
             Trial trial,
-            URI gateway,
             Target target,
             double rate,
             PictureUploads pictures,
             Optional<ImageMagick> peer)
-            throws IOException, InterruptedException {
+            throws IOException {
         Duration time = Duration.ofMillis(Math.round(PICTURES / rate * 1e3));
         String name = target == ORIGINAL ? "originals" : "pictures from the web app";
-        MeasuredLoad loaded = trial.load(name, gateway, rate, time, pictures::next);
-        if (!trial.counts(target, loaded.result())) {
+        MeasuredLoad loaded = trial.load(name, rate, time, pictures::next);
+        if (!trial.figures().counts(target, loaded)) {
             return;
         }
-        double p99 = loaded.result().millis(99);
+        double p99 = loaded.millis(99);
         if (peer.isEmpty()) {
             trial.figures().add(target, p99);
             return;
@@ -136,19 +132,14 @@ public final class UploadsBenchmark implements Benchmark {
         trial.figures().add(target, p99, theirs);
     }
 
-    private static void vote(
-            Trial trial, URI gateway, BallotRequests ballots, PictureUploads pictures)
+    private static void vote(Trial trial, BallotRequests ballots, PictureUploads pictures)
             throws Exception {
-        MeasuredLoad quiet =
-                trial.load("votes alone", gateway, VOTE_RATE, LOAD_TIME, ballots::next);
+        MeasuredLoad quiet = trial.load("votes alone", VOTE_RATE, LOAD_TIME, ballots::next);
         try (Uploaders uploaders = Uploaders.start(UPLOADERS, pictures::send)) {
             MeasuredLoad busy =
-                    trial.load(
-                            "votes during uploads", gateway, VOTE_RATE, LOAD_TIME, ballots::next);
+                    trial.load("votes during uploads", VOTE_RATE, LOAD_TIME, ballots::next);
             trial.figures().add(RATE, uploaders.stop());
-            if (trial.counts(VOTES, busy.result()) && trial.counts(VOTES, quiet.result())) {
-                trial.figures().add(VOTES, busy.result().millis(99), quiet.result().millis(99));
-            }
+            trial.figures().compare(VOTES, busy, quiet, load -> load.millis(99));
         }
     }
 }

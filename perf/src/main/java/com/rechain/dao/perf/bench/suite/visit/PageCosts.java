@@ -1,13 +1,12 @@
 package com.rechain.dao.perf.bench.suite.visit;
 
-import com.rechain.dao.perf.bench.result.MachineFacts;
 import com.rechain.dao.perf.capacity.VisitCost;
+import com.rechain.dao.perf.measure.MachineFacts;
 import com.rechain.dao.perf.measure.PrometheusMetrics;
 import com.rechain.dao.perf.observe.ObservationWindow;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
-import java.net.URI;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +65,7 @@ final class PageCosts {
     private Map<ServiceName, PrometheusMetrics> metrics() throws IOException, InterruptedException {
         Map<ServiceName, PrometheusMetrics> all = new EnumMap<>(ServiceName.class);
         for (ServiceName service : SERVICES) {
-            all.put(
-                    service,
-                    PrometheusMetrics.of(URI.create(platform.instance(service).managementUrl())));
+            all.put(service, platform.metrics(service));
         }
         return all;
     }

@@ -2,6 +2,7 @@ package com.rechain.dao.perf.bench.suite.visit;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
+import com.rechain.dao.perf.bench.trial.SeededSessions;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,12 +46,7 @@ final class Person {
 
     /** Gets the first access token. */
     Person signIn(ApiClient anonymous) {
-        Reply reply =
-                anonymous
-                        .with("Cookie", cookie)
-                        .with("X-Requested-With", "bench")
-                        .send("POST", BrowserRequests.REFRESH, null)
-                        .orFail();
+        Reply reply = SeededSessions.refresh(anonymous, cookie);
         refreshed(reply.header("Set-Cookie"), reply.body());
         return this;
     }

@@ -1,8 +1,8 @@
 package com.rechain.dao.perf.bench.suite.visit;
 
 import com.rechain.dao.perf.bench.suite.visit.RouteCosts.Cost;
-import com.rechain.dao.perf.bench.text.Table;
 import com.rechain.dao.perf.peer.ReleasedBuild;
+import com.rechain.dao.perf.text.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,7 +64,7 @@ final class RouteTable {
                         .filter(one -> one.getKey().contains(process))
                         .mapToDouble(Map.Entry::getValue)
                         .sum();
-        // What is smaller is the noise of the idle processes.
+        // Smaller values are the noise of the idle processes.
         return micros < cost.all() / 25 ? "" : text(micros);
     }
 

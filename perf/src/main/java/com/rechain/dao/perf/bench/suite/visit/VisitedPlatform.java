@@ -8,7 +8,6 @@ import com.rechain.dao.perf.capacity.VisitCost;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.CpuTime;
-import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -47,7 +46,7 @@ final class VisitedPlatform {
     private Duration visited = Duration.ZERO;
 
     /**
-     * What a load has shown.
+     * The results of one load.
      *
      * @param p95 milliseconds by step
      * @param errors by status and route
@@ -66,7 +65,7 @@ final class VisitedPlatform {
         this.trial = trial;
         this.platform = platform;
         this.script = script;
-        visitors = Visitors.seed(new PlatformDatabases(platform.backing(), platform.gateway()));
+        visitors = Visitors.seed(platform.databases());
         visitors.callVote(platform.anonymous());
     }
 
@@ -170,7 +169,7 @@ final class VisitedPlatform {
         }
     }
 
-    /** What a page costs each process with so many people; empty if requests failed. */
+    /** The cost of a page by process with so many people; empty if requests failed. */
     Optional<VisitCost> cost(int crowd) throws IOException, InterruptedException {
         visitors.signedIn(platform.anonymous(), crowd);
         PageCosts costs = new PageCosts(platform);

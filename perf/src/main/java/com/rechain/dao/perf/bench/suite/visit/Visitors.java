@@ -2,10 +2,10 @@ package com.rechain.dao.perf.bench.suite.visit;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.perf.bench.trial.SeededSessions;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.platform.Space;
-import com.rechain.dao.perf.seed.Seeding;
 import com.rechain.dao.perf.seed.layout.SeedLayout;
 import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.perf.seed.layout.SeededProposal;
@@ -19,9 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -71,17 +69,16 @@ record Visitors(List<Person> people, Group everyone) {
                         1,
                         Instant.now().truncatedTo(ChronoUnit.DAYS),
                         PEOPLE / SPACES);
-        SeedLayout layout = new SeedLayout(size);
-        new Seeding(stores, System.out).seed(size);
+        SeedLayout layout = SeededSessions.seed(stores, size);
         List<Group> groups =
                 IntStream.rangeClosed(0, SPACES).mapToObj(space -> group(layout, space)).toList();
-        SeededSessions.open(stores);
         for (Group group : groups.stream().filter(Group::isPrivate).toList()) {
-            String secret =
-                    " SET visibility = 'PRIVATE' WHERE %s = UNHEX('" + hex(group.id()) + "')";
-            stores.change(Schema.USERS, "UPDATE space" + secret.formatted("id"));
-            stores.change(Schema.PROPOSALS, "UPDATE space_reference" + secret.formatted("id"));
-            stores.change(Schema.VOTING, "UPDATE space_visibility" + secret.formatted("space_id"));
+            String secret = " SET visibility = 'PRIVATE' WHERE %s = ?";
+            stores.sql(Schema.USERS).update("UPDATE space" + secret.formatted("id"), group.id());
+            stores.sql(Schema.PROPOSALS)
+                    .update("UPDATE space_reference" + secret.formatted("id"), group.id());
+            stores.sql(Schema.VOTING)
+                    .update("UPDATE space_visibility" + secret.formatted("space_id"), group.id());
         }
         List<Person> people = new ArrayList<>();
         // Neighbours in the list are in different spaces.
@@ -97,29 +94,21 @@ record Visitors(List<Person> people, Group everyone) {
     List<Person> signedIn(ApiClient anonymous, int count) {
         List<Person> crowd = people.subList(0, count);
         ApiClient patient = anonymous.trying(5);
-        Space.inParallel(
-                crowd.stream()
-                        .filter(person -> person.token().isEmpty())
-                        .<Callable<Person>>map(person -> () -> person.signIn(patient))
-                        .toList());
+        Parallel.map(crowd, person -> person.token().isEmpty() ? person.signIn(patient) : person);
         return crowd;
     }
 
     /** Opens a vote for everyone, of which all are notified. */
     UUID callVote(ApiClient anonymous) {
         ApiClient owner = anonymous.as(signedIn(anonymous, 1).getFirst().token()).trying(5);
-        String id =
-                owner.post("/api/v1/proposals", BrowserRequests.draft(everyone.id()))
-                        .orFail()
-                        .text("id");
-        owner.post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();
+        UUID id = Space.publish(owner, BrowserRequests.draft(everyone.id()));
         ApiClient last = anonymous.as(people.getLast().signIn(anonymous.trying(5)).token());
         if (!Await.until(
                 Duration.ofMinutes(2),
-                () -> last.get("/api/v1/notifications").body().contains(id))) {
+                () -> last.get("/api/v1/notifications").body().contains(id.toString()))) {
             throw new IllegalStateException("nobody was told of proposal " + id);
         }
-        return UUID.fromString(id);
+        return id;
     }
 
     private static Group group(SeedLayout layout, int space) {
@@ -146,9 +135,5 @@ record Visitors(List<Person> people, Group everyone) {
                 in.apply(Stage.OPEN),
                 in.apply(Stage.CLOSED),
                 all.stream().limit(CARDS).map(SeededProposal::id).toList());
-    }
-
-    private static String hex(UUID id) {
-        return id.toString().replace("-", "");
     }
 }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures what 5,000 people with a browser cost, next to the last release. */
 public final class VisitsBenchmark implements Benchmark {
+    // Figure.RISING names this figure.
     private static final Target CROWD = Target.of("people in the comparison", "");
     private static final Target CPU = Target.of("CPU for a page", "ms").ratioAtMost(0.35);
     private static final Target BUSY = Target.of("machine busy", "%");
@@ -70,7 +71,7 @@ public final class VisitsBenchmark implements Benchmark {
         }
     }
 
-    /** What was measured of one build. */
+    /** The measurements of one build. */
     private record Measured(
             int crowd, List<Round> rounds, Map<String, Cost> routes, List<Double> lists) {
         static Measured of(VisitedPlatform platform, int crowd) throws Exception {
@@ -110,7 +111,6 @@ public final class VisitsBenchmark implements Benchmark {
         Measured today = Measured.of(platform, released == null ? bearable : released.crowd());
         FigureCollector figures = trial.figures();
         compare(figures, today, released);
-
         Optional<VisitCost> cost = platform.cost(bearable);
         if (cost.isPresent()) {
             cost.get().write(trial.root().resolve(VisitCost.MEASURED));
@@ -130,16 +130,7 @@ public final class VisitsBenchmark implements Benchmark {
             FigureCollector figures, Measured today, @Nullable Measured released) {
         figures.add(CROWD, today.crowd());
         BiConsumer<Target, ToDoubleFunction<Measured>> add =
-                (target, figure) -> {
-                    if (released == null) {
-                        figures.add(target, figure.applyAsDouble(today));
-                    } else {
-                        figures.add(
-                                target,
-                                figure.applyAsDouble(today),
-                                figure.applyAsDouble(released));
-                    }
-                };
+                (target, figure) -> figures.add(target, today, released, figure);
         WRITES.forEach((route, target) -> add.accept(target, build -> build.millis(route)));
         IntStream.range(0, today.lists().size())
                 .forEach(i -> add.accept(LISTS, build -> build.lists().get(i)));
@@ -174,13 +165,8 @@ public final class VisitsBenchmark implements Benchmark {
     /** A round of today, and the same round of the release if that was measured. */
     private record Pair(FigureCollector figures, Round today, @Nullable Round released) {
         void add(Target target, ToDoubleFunction<Round> figure) {
-            if (!counts(target, today)) {
-                return;
-            }
-            if (released == null) {
-                figures.add(target, figure.applyAsDouble(today));
-            } else if (counts(target, released)) {
-                figures.add(target, figure.applyAsDouble(today), figure.applyAsDouble(released));
+            if (counts(target, today) && (released == null || counts(target, released))) {
+                figures.add(target, today, released, figure);
             }
         }
 

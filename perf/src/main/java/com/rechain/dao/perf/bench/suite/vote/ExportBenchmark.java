@@ -71,7 +71,7 @@ public final class ExportBenchmark implements Benchmark {
                         BALLOTS,
                         1,
                         Instant.now().truncatedTo(ChronoUnit.DAYS));
-        PlatformDatabases stores = new PlatformDatabases(platform.backing(), platform.gateway());
+        PlatformDatabases stores = platform.databases();
         new Seeding(stores, System.out).seed(size);
         SeededProposal proposal = new SeedLayout(size).proposal(0);
         UUID vote = proposal.id();

@@ -1,37 +1,25 @@
 package com.rechain.dao.perf.bench.suite.vote;
 
 import com.rechain.dao.perf.bench.trial.BallotRequests;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MaxRateSearch;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/**
- * Measures what a part of the public log costs, in turns with the last commit without it.
- *
- * @param variable names the folder of that commit
- */
-public record LogBenchmark(String row, String part, String commit, String variable)
-        implements Benchmark {
-    public static final LogBenchmark WHOLE_LOG =
-            new LogBenchmark(
-                    "log",
-                    "signed receipts and the public log",
-                    "331e93c4",
-                    "DAO_PERF_WITHOUT_LOG");
-    public static final LogBenchmark LABELS =
-            new LogBenchmark(
-                    "labels",
-                    "the labels of ballots in the log",
-                    "685fd273",
-                    "DAO_PERF_WITHOUT_LABELS");
+/** Measures what the public log costs, in turns with the last commit without it. */
+public final class LogBenchmark implements Benchmark {
+
+    private static final String COMMIT = "331e93c4";
+
+    /** The variable that names a built checkout of that commit. */
+    private static final String CHECKOUT = "DAO_PERF_WITHOUT_LOG";
 
     private static final Target HELD = Target.of("rate held", "/s").ratioAtLeast(0.9);
     private static final Target CPU = Target.of("CPU for a vote at 600/s", "µs");
@@ -42,9 +30,9 @@ public record LogBenchmark(String row, String part, String commit, String variab
     @Override
     public BenchmarkDeclaration declaration() {
         return BenchmarkDeclaration.of(
-                row,
-                "Votes with " + part + ".",
-                "the commit " + commit + ", without them",
+                "log",
+                "Votes with signed receipts and the public log.",
+                "the commit " + COMMIT + ", without them",
                 "Two platforms without AOT caches, loaded in turns by 100 members on 100 proposals."
                         + " A rate is held if nothing fails and p99 stays within 250 ms for 4 s.",
                 HELD,
@@ -53,11 +41,11 @@ public record LogBenchmark(String row, String part, String commit, String variab
 
     @Override
     public void measure(Trial trial) throws Exception {
-        String folder = System.getenv(variable);
+        String folder = System.getenv(CHECKOUT);
         if (folder == null) {
             trial.figures()
                     .missing(
-                            "%s names no checkout of %s that is built".formatted(variable, commit));
+                            "%s names no checkout of %s that is built".formatted(CHECKOUT, COMMIT));
             return;
         }
         try (Trial other =
@@ -69,35 +57,31 @@ public record LogBenchmark(String row, String part, String commit, String variab
                 double held = with.climb().highestHeld();
                 // Each climbs after its own load, so that neither pays for the other's backlog.
                 MeasuredLoad theirs = without.steady();
-                if (trial.counts(CPU, ours.result()) && trial.counts(CPU, theirs.result())) {
-                    trial.figures().add(CPU, ours.cpuMicros(), theirs.cpuMicros());
-                }
+                trial.figures().compare(CPU, ours, theirs, MeasuredLoad::cpuMicros);
                 trial.figures().add(HELD, held, without.climb().highestHeld());
             });
         }
     }
 
     /** One of the two platforms. */
-    private record Side(
-            Trial trial, String name, URI gateway, BallotRequests ballots, MaxRateSearch climb) {
+    private record Side(Trial trial, String name, BallotRequests ballots, MaxRateSearch climb) {
         static Side warm(Trial trial, Path checkout, String name) {
             TemporaryPlatform platform = trial.startUntrained(checkout);
-            BenchSpace space = BenchSpace.create(platform.anonymous().trying(10));
+            Space space = Space.create(platform.anonymous().trying(10), "bench", "Bench");
             BallotRequests ballots =
                     new BallotRequests(space.members(100), space.openProposals(100));
             URI gateway = platform.gateway();
-            trial.load("warm-up", gateway, RATE / 3.0, LOAD_TIME, ballots::next);
-            trial.warmUp(gateway, RATE, LOAD_TIME, ballots::next);
+            trial.load("warm-up", RATE / 3.0, LOAD_TIME, ballots::next);
+            trial.warmUp(RATE, LOAD_TIME, ballots::next);
             return new Side(
                     trial,
                     name,
-                    gateway,
                     ballots,
                     new MaxRateSearch(trial, name, gateway, RATE, MAX_MILLIS, ballots::next));
         }
 
         MeasuredLoad steady() {
-            return trial.load(name, gateway, RATE, LOAD_TIME, ballots::next);
+            return trial.load(name, RATE, LOAD_TIME, ballots::next);
         }
     }
 }

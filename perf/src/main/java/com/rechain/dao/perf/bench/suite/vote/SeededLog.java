@@ -2,19 +2,15 @@ package com.rechain.dao.perf.bench.suite.vote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.perf.platform.PlatformDatabases;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.seed.layout.SeededProposal;
 import com.rechain.dao.services.Schema;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.VoteRecord;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -36,7 +32,7 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
     private static final Duration MAX_WAIT = Duration.ofMinutes(15);
 
     /** Returns when the log has the vote and all its ballots. */
-    void fill() throws SQLException {
+    void fill() {
         Reply shown = stores.anonymous().get(path("")).orFail();
         queue(
                 new VoteRecord(VoteRecord.Kind.PUBLISHED, vote.id())
@@ -54,15 +50,17 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
                         .with("merkleRoot", electorate.text("merkleRoot"))
                         .with("invitees", 0)
                         .with("weightDecimals", electorate.json().path("weightDecimals").asInt()));
-        stores.change(
-                Schema.VOTING,
-                """
-                INSERT INTO log_queue (lane, id, entries)
-                SELECT 0, LEFT(ballot_hash, 2), GROUP_CONCAT(proposal_id, %s, proposal_id, ballot_hash SEPARATOR '')
-                FROM ballot_revision WHERE proposal_id = %s GROUP BY LEFT(ballot_hash, 2)\
-                """
-                        .formatted(LABEL.formatted(vote.id()), id()));
-        if (!Await.until(MAX_WAIT, this::isQueueEmpty)) {
+        stores.sql(Schema.VOTING)
+                .execute(
+                        """
+                        INSERT INTO log_queue (lane, id, entries)
+                        SELECT 0, LEFT(ballot_hash, 2), GROUP_CONCAT(proposal_id, %s, proposal_id, ballot_hash SEPARATOR '')
+                        FROM ballot_revision WHERE proposal_id = %s GROUP BY LEFT(ballot_hash, 2)\
+                        """
+                                .formatted(LABEL.formatted(vote.id()), id()));
+        if (!Await.until(
+                MAX_WAIT,
+                () -> stores.sql(Schema.VOTING).number("SELECT 1 FROM log_queue LIMIT 1") == 0)) {
             throw new IllegalStateException("the sequencer did not log the ballots");
         }
     }
@@ -71,16 +69,13 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
      * Moves the end of the box to that of the log. Returns the seconds until the result can be
      * read.
      */
-    double close() throws SQLException {
+    double close() {
         Instant now = Instant.now();
-        stores.change(
-                Schema.VOTING,
-                "UPDATE box SET ends_at = '%s' WHERE proposal_id = %s"
-                        .formatted(end.toString().replace("Z", ""), id()));
-        ApiClient anonymous = stores.anonymous();
-        if (!Await.until(MAX_WAIT, () -> anonymous.get(path("/result")).succeeded())) {
-            throw new IllegalStateException("the vote has no result");
-        }
+        stores.sql(Schema.VOTING)
+                .execute(
+                        "UPDATE box SET ends_at = '%s' WHERE proposal_id = %s"
+                                .formatted(end.toString().replace("Z", ""), id()));
+        Space.awaitReadable(stores.anonymous(), path("/result"), MAX_WAIT);
         return Duration.between(now, Instant.now()).toMillis() / 1e3;
     }
 
@@ -88,29 +83,19 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
         return "/api/v1/proposals/" + vote.id() + rest;
     }
 
-    private void queue(VoteRecord record) throws SQLException {
+    private void queue(VoteRecord record) {
         String document = record.canonical("0".repeat(32));
         String hash = Sha256.hex(document);
-        stores.change(
-                Schema.VOTING,
-                "INSERT INTO log_record (proposal_id, record_hash, kind, document) VALUES (%s, x'%s', '%s', x'%s')"
-                        .formatted(
-                                id(),
-                                hash,
-                                record.kind(),
-                                HexFormat.of().formatHex(document.getBytes(UTF_8))),
-                "INSERT INTO log_queue (lane, id, entries) VALUES (0, x'%s', CONCAT(%s, x'%s'))"
-                        .formatted(hash.substring(0, 32), id(), hash));
-    }
-
-    private boolean isQueueEmpty() {
-        try (Connection primary = stores.primary(Schema.VOTING);
-                Statement select = primary.createStatement();
-                ResultSet rows = select.executeQuery("SELECT 1 FROM log_queue LIMIT 1")) {
-            return !rows.next();
-        } catch (SQLException e) {
-            throw new IllegalStateException("Failed to read the queue of the log", e);
-        }
+        stores.sql(Schema.VOTING)
+                .execute(
+                        "INSERT INTO log_record (proposal_id, record_hash, kind, document) VALUES (%s, x'%s', '%s', x'%s')"
+                                .formatted(
+                                        id(),
+                                        hash,
+                                        record.kind(),
+                                        HexFormat.of().formatHex(document.getBytes(UTF_8))),
+                        "INSERT INTO log_queue (lane, id, entries) VALUES (0, x'%s', CONCAT(%s, x'%s'))"
+                                .formatted(hash.substring(0, 32), id(), hash));
     }
 
     private String id() {

@@ -1,23 +1,13 @@
 package com.rechain.dao.perf.bench.suite.vote;
 
-import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.fleet.FleetSettings;
-import com.rechain.dao.perf.bench.trial.BallotRequests;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.MaxRateSearch;
-import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
-import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.services.ServiceName;
-import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -36,10 +26,7 @@ public final class ShardsBenchmark implements Benchmark {
 
     private static final int MEMBERS = 200;
     private static final int PROPOSALS = 200;
-    private static final double MAX_MILLIS = 100;
-    private static final Duration LOAD_TIME = Duration.ofSeconds(6);
-    private static final int[] COLD = {200, 400, 600};
-    private static final int WARM = 800;
+    private static final List<Integer> WARM_UP_RATES = List.of(200, 400, 600, 800);
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -67,36 +54,13 @@ public final class ShardsBenchmark implements Benchmark {
             return;
         }
         trial.figures().note("%d shards".formatted(shards(vtgate)));
-        TemporaryPlatform platform = trial.start(settings -> behind(vtgate, settings));
-        BenchSpace space = BenchSpace.create(platform.anonymous());
-        List<SignedIn> members = space.members(MEMBERS);
-        BallotRequests ballots = new BallotRequests(members, space.openProposals(PROPOSALS));
-        for (int rate : COLD) {
-            trial.load("warm-up", platform.gateway(), rate, LOAD_TIME, ballots::next);
-        }
-        trial.warmUp(platform.gateway(), WARM, LOAD_TIME, ballots::next);
-        MaxRateSearch climb =
-                new MaxRateSearch(
-                        trial, "votes", platform.gateway(), 500, MAX_MILLIS, ballots::next);
+        trial.start(settings -> behind(vtgate, settings));
+        WarmVotes votes = WarmVotes.in(trial, MEMBERS, PROPOSALS, 500, WARM_UP_RATES);
         trial.rounds(_ -> {
-            steady(trial, platform, ballots);
-            trial.figures().add(HELD, climb.highestHeld());
-            MeasuredLoad best = climb.best();
-            if (best != null) {
-                trial.figures().cost(HELD, best);
-                trial.figures().note("CPU µs/vote when held: " + best.breakdown());
-            }
+            trial.figures().latency(P50, P99, votes.steady(), null);
+            trial.figures().add(HELD, votes.search().highestHeld());
+            votes.search().addCost(HELD);
         });
-    }
-
-    private static void steady(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
-        MeasuredLoad loaded =
-                trial.load("votes", platform.gateway(), 500, LOAD_TIME, ballots::next);
-        if (trial.counts(P99, loaded.result()) && trial.counts(P50, loaded.result())) {
-            trial.figures().add(P50, loaded.result().millis(50));
-            trial.figures().add(P99, loaded.result().millis(99));
-            trial.figures().cost(P99, loaded);
-        }
     }
 
     private static FleetSettings behind(String vtgate, FleetSettings settings) {
@@ -130,16 +94,11 @@ public final class ShardsBenchmark implements Benchmark {
         return "jdbc:mysql://%s?sslMode=DISABLED&allowPublicKeyRetrieval=true".formatted(vtgate);
     }
 
-    private static int shards(String vtgate) throws SQLException {
+    private static long shards(String vtgate) {
         String keyspace = vtgate.substring(vtgate.indexOf('/') + 1);
-        try (Connection connection = DriverManager.getConnection(url(vtgate), "root", "");
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SHOW VITESS_SHARDS")) {
-            int count = 0;
-            while (rows.next()) {
-                count += rows.getString(1).startsWith(keyspace + "/") ? 1 : 0;
-            }
-            return count;
-        }
+        Sql sql = Sql.opening(() -> DriverManager.getConnection(url(vtgate), "root", ""));
+        return sql.texts("SHOW VITESS_SHARDS").stream()
+                .filter(shard -> shard.startsWith(keyspace + "/"))
+                .count();
     }
 }

@@ -11,12 +11,12 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.HdrHistogram.Histogram;
 
 /**
  * Many clients that watch one vote. For each client and each ballot it notes how long the ballot
@@ -37,8 +37,9 @@ final class StreamWatchers implements AutoCloseable {
     /** When each ballot was sent, from 1; the first event has none. */
     private final AtomicLongArray sentAt;
 
-    private long[] delays = new long[1 << 16];
-    private int count;
+    /** In microseconds. */
+    private final Histogram delays = new Histogram(3);
+
     private int arrived;
     private int lost;
 
@@ -96,9 +97,7 @@ final class StreamWatchers implements AutoCloseable {
 
     /** The time that a share of all ballots took to all clients, in milliseconds. */
     double delayMillis(double share) {
-        long[] sorted = Arrays.copyOf(delays, count);
-        Arrays.sort(sorted);
-        return sorted[(int) Math.min(count - 1L, Math.round(share * count))] / 1e6;
+        return delays.getValueAtPercentile(100 * share) / 1e3;
     }
 
     @Override
@@ -152,15 +151,8 @@ final class StreamWatchers implements AutoCloseable {
         watcher.events.read(buffer.flip());
         arrived += isFirst && watcher.events.latest() >= 0 ? 1 : 0;
         for (; watcher.seen < watcher.events.latest(); watcher.seen++) {
-            note(now - sentAt.get(watcher.seen + 1));
+            delays.recordValue((now - sentAt.get(watcher.seen + 1)) / 1_000);
         }
-    }
-
-    private void note(long delay) {
-        if (count == delays.length) {
-            delays = Arrays.copyOf(delays, 2 * count);
-        }
-        delays[count++] = delay;
     }
 
     private static void close(Channel channel) {

@@ -2,12 +2,12 @@ package com.rechain.dao.perf.bench.suite.vote;
 
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.fleet.FleetSettings;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.measure.Memory;
+import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public final class StreamsBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start(StreamsBenchmark::roomForAll);
-        BenchSpace space = BenchSpace.create(platform.anonymous());
+        Space space = trial.space();
         List<SignedIn> voters = space.members(BALLOTS);
         List<UUID> proposals = space.openProposals(trial.roundCount() + 1);
         // The first vote warms everything up.
@@ -75,7 +75,7 @@ public final class StreamsBenchmark implements Benchmark {
         });
     }
 
-    /** What a vote looked like from outside, and the memory of both processes at its end. */
+    /** The delays that the clients saw, and the memory of both processes at its end. */
     private record Seen(int lost, double p50, double p99, long gateway, long service) {}
 
     private static FleetSettings roomForAll(FleetSettings settings) {

@@ -1,11 +1,11 @@
 package com.rechain.dao.perf.bench.suite.vote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.perf.bench.text.Table;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.text.Table;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.outcome.Eligible;

@@ -1,22 +1,19 @@
 package com.rechain.dao.perf.bench.suite.vote;
 
 import com.rechain.dao.devstack.backing.Database;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.Schema;
 import com.rechain.dao.services.ServiceName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 
@@ -72,7 +69,7 @@ public final class TallyReadBenchmark implements Benchmark {
                                         ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false")
                                 .withVariable(
                                         ServiceName.VOTING_SERVICE, "DAO_TALLY_CACHED", "0.001S"));
-        List<UUID> proposals = BenchSpace.create(platform.anonymous()).openProposals(2);
+        List<UUID> proposals = trial.space().openProposals(2);
         fill(platform, proposals.getFirst());
         PlannedRequest full = tally(proposals.getFirst());
         PlannedRequest empty = tally(proposals.getLast());
@@ -82,16 +79,11 @@ public final class TallyReadBenchmark implements Benchmark {
                         .orFail()
                         .body();
         trial.figures().note("the full tally: " + seen);
-        trial.warmUp(platform.gateway(), RATE, LOAD_TIME, _ -> full);
+        trial.warmUp(RATE, LOAD_TIME, _ -> full);
         trial.rounds(_ -> {
-            MeasuredLoad many =
-                    trial.load("a million", platform.gateway(), RATE, LOAD_TIME, _ -> full);
-            MeasuredLoad none = trial.load("none", platform.gateway(), RATE, LOAD_TIME, _ -> empty);
-            if (trial.counts(P50, many.result()) && trial.counts(P99, many.result())) {
-                trial.figures().add(P50, many.result().millis(50), none.result().millis(50));
-                trial.figures().add(P99, many.result().millis(99), none.result().millis(99));
-                trial.figures().cost(P99, many);
-            }
+            MeasuredLoad many = trial.load("a million", RATE, LOAD_TIME, _ -> full);
+            MeasuredLoad none = trial.load("none", RATE, LOAD_TIME, _ -> empty);
+            trial.figures().latency(P50, P99, many, none);
         });
     }
 
@@ -102,16 +94,11 @@ public final class TallyReadBenchmark implements Benchmark {
     /** Tallies are read from the primary, so the million ballots are not replicated. */
     private static void fill(TemporaryPlatform platform, UUID proposal) throws SQLException {
         System.out.printf("  writing %,d ballots%n", BALLOTS);
-        byte[] id = HexFormat.of().parseHex(proposal.toString().replace("-", ""));
-        try (Connection connection = connect(platform.backing().primary());
-                Statement session = connection.createStatement()) {
+        try (Connection connection = connect(platform.backing().primary())) {
+            Sql session = Sql.on(connection);
             session.execute("SET SESSION sql_log_bin = 0");
-            for (String sql : List.of(FILL, COUNT)) {
-                try (PreparedStatement insert = connection.prepareStatement(sql)) {
-                    insert.setBytes(1, id);
-                    insert.executeUpdate();
-                }
-            }
+            session.update(FILL, proposal);
+            session.update(COUNT, proposal);
         }
     }
 

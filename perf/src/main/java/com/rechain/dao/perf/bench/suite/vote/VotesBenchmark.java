@@ -1,12 +1,8 @@
 package com.rechain.dao.perf.bench.suite.vote;
 
-import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
-import com.rechain.dao.perf.bench.trial.BenchSpace;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.FigureCollector;
-import com.rechain.dao.perf.bench.trial.MaxRateSearch;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
@@ -31,12 +27,8 @@ public final class VotesBenchmark implements Benchmark {
 
     private static final int MEMBERS = 300;
     private static final int PROPOSALS = 500;
-    private static final double MAX_MILLIS = 100;
-    private static final Duration LOAD_TIME = Duration.ofSeconds(6);
     private static final Duration RAW = Duration.ofSeconds(3);
-    // Start slowly: a cold service would be overloaded at once.
-    private static final int[] COLD = {300, 600, 1_000};
-    private static final int WARM = 2_000;
+    private static final List<Integer> WARM_UP_RATES = List.of(300, 600, 1_000, 2_000);
     private static final int[] RAW_CONNECTIONS = {8, 12, 16};
 
     @Override
@@ -58,55 +50,29 @@ public final class VotesBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        BenchSpace space = BenchSpace.create(platform.anonymous());
-        List<SignedIn> members = space.members(MEMBERS);
-        BallotRequests ballots = new BallotRequests(members, space.openProposals(PROPOSALS));
-        for (int rate : COLD) {
-            trial.load("warm-up", platform.gateway(), rate, LOAD_TIME, ballots::next);
-        }
-        trial.warmUp(platform.gateway(), WARM, LOAD_TIME, ballots::next);
-        MaxRateSearch climb =
-                new MaxRateSearch(
-                        trial, "votes", platform.gateway(), 1_000, MAX_MILLIS, ballots::next);
+        WarmVotes votes = WarmVotes.in(trial, MEMBERS, PROPOSALS, 1_000, WARM_UP_RATES);
         RawCommits raw = new RawCommits(platform.backing().primary());
         trial.rounds(_ -> {
-            steady(trial, platform, ballots);
-            double held = climb.highestHeld();
+            trial.figures().latency(P50, P99, votes.steady(), null);
+            double held = votes.search().highestHeld();
             trial.figures().add(HELD, held, raw(raw));
-            MeasuredLoad best = climb.best();
-            if (best != null) {
-                trial.figures().cost(HELD, best);
-                trial.figures().note("CPU µs/vote when held: " + best.breakdown());
-            }
+            votes.search().addCost(HELD);
         });
-        fresh(trial, platform, ballots);
+        fresh(trial, platform, votes.ballots());
     }
 
     /** Compares new services without a warm-up with the warm ones, compilers included. */
     private static void fresh(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
         Function<String, MeasuredLoad> load =
-                what ->
-                        trial.load(
-                                what, platform.gateway(), FRESH_RATE, FIRST_SECONDS, ballots::next);
+                what -> trial.load(what, FRESH_RATE, FIRST_SECONDS, ballots::next);
         // Until the replica has applied the raw commits.
         MeasuredLoad _ = load.apply("settling");
         MeasuredLoad warm = load.apply("warm");
         platform.restart(UnaryOperator.identity());
         MeasuredLoad _ = load.apply("first seconds");
         MeasuredLoad fresh = load.apply("after 10 s");
-        if (trial.counts(FRESH, warm.result()) && trial.counts(FRESH, fresh.result())) {
+        if (trial.figures().counts(FRESH, warm) && trial.figures().counts(FRESH, fresh)) {
             trial.figures().add(FRESH, fresh.cpuMicros() / warm.cpuMicros());
-        }
-    }
-
-    private static void steady(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
-        FigureCollector figures = trial.figures();
-        MeasuredLoad loaded =
-                trial.load("votes", platform.gateway(), 1_000, LOAD_TIME, ballots::next);
-        if (trial.counts(P99, loaded.result()) && trial.counts(P50, loaded.result())) {
-            figures.add(P50, loaded.result().millis(50));
-            figures.add(P99, loaded.result().millis(99));
-            figures.cost(P99, loaded);
         }
     }
 

@@ -1,0 +1,43 @@
+package com.rechain.dao.perf.bench.suite.vote;
+
+import com.rechain.dao.perf.bench.trial.BallotRequests;
+import com.rechain.dao.perf.bench.trial.MaxRateSearch;
+import com.rechain.dao.perf.bench.trial.MeasuredLoad;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.platform.Space;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Ballots for which the platform is warmed up, and the search for their highest rate.
+ *
+ * @param rate of the steady load, where the search begins too
+ */
+record WarmVotes(Trial trial, BallotRequests ballots, int rate, MaxRateSearch search) {
+    private static final double MAX_MILLIS = 100;
+    private static final Duration LOAD_TIME = Duration.ofSeconds(6);
+
+    /** Warms up with rising rates, because a cold service would be overloaded at once. */
+    static WarmVotes in(Trial trial, int members, int proposals, int rate, List<Integer> warmUp) {
+        Space space = trial.space();
+        BallotRequests ballots =
+                new BallotRequests(space.members(members), space.openProposals(proposals));
+        for (int cold : warmUp.subList(0, warmUp.size() - 1)) {
+            trial.load("warm-up", cold, LOAD_TIME, ballots::next);
+        }
+        trial.warmUp(warmUp.getLast(), LOAD_TIME, ballots::next);
+        MaxRateSearch search =
+                new MaxRateSearch(
+                        trial,
+                        "votes",
+                        trial.platform().gateway(),
+                        rate,
+                        MAX_MILLIS,
+                        ballots::next);
+        return new WarmVotes(trial, ballots, rate, search);
+    }
+
+    MeasuredLoad steady() {
+        return trial.load("votes", rate, LOAD_TIME, ballots::next);
+    }
+}

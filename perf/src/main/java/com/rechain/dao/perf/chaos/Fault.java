@@ -1,0 +1,143 @@
+package com.rechain.dao.perf.chaos;
+
+import com.rechain.dao.devstack.backing.BackingServer;
+import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.perf.cli.Names;
+import com.rechain.dao.perf.fault.DatabaseFaults;
+import com.rechain.dao.perf.fault.ServerFaults;
+import com.rechain.dao.perf.fault.SmallDisk;
+import com.rechain.dao.perf.platform.Sql;
+import com.rechain.dao.services.ServiceName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** The faults of {@code ./dao chaos}, which docs/chaos.md describes. */
+enum Fault {
+    PRIMARY_KILLED("F1", 30),
+    REPLICA_LAGGING("F3", 10),
+    REPLICA_KILLED("F4", 20),
+    REDIS_KILLED("F5", 10),
+    KAFKA_KILLED("F7", 60),
+    VOTING_KILLED("F9", 90),
+    PRIMARY_UNREACHABLE("F12", 30),
+    TWO_SEQUENCERS("SEQUENCERS", 20),
+    DISK_FULL("F14", 40),
+    EVENTS_REPEATED("F8", 120),
+    /** The last, because it leaves no replica. */
+    PRIMARY_LOST("F2", 30);
+
+    /** The name in release 0.3, which is still accepted. */
+    private final String alias;
+
+    private final int patience;
+
+    Fault(String alias, int patienceSeconds) {
+        this.alias = alias;
+        this.patience = patienceSeconds;
+    }
+
+    /** Finds a fault by its name or its alias. */
+    static Fault named(String name) {
+        return Stream.of(values())
+                .filter(fault -> fault.alias.equals(name))
+                .findFirst()
+                .orElseGet(() -> Names.find("<fault>", name, List.of(values()), Names::of));
+    }
+
+    @Override
+    public String toString() {
+        return Names.of(this);
+    }
+
+    /** How much longer than the fault its vote stays open, for restarts on a slow machine. */
+    Duration patience() {
+        return Duration.ofSeconds(patience);
+    }
+
+    /** Sets up what the fault needs before people vote. Closing the result undoes it. */
+    AutoCloseable prepare(Testbed testbed) throws Exception {
+        if (this == PRIMARY_LOST) {
+            DatabaseFaults.replicateSemiSynchronously(
+                    testbed.primary(), testbed.platform().backing().replica());
+        }
+        return this == DISK_FULL
+                ? SmallDisk.mount(testbed.primary().server(), testbed.primaryData())
+                : () -> {};
+    }
+
+    /** Lets the fault last for {@code length}, and returns when all servers answer again. */
+    void strike(Testbed testbed, Duration length, SplittableRandom random) throws Exception {
+        BackingServices backing = testbed.platform().backing();
+        BackingServer primary = testbed.primary().server();
+        switch (this) {
+            case PRIMARY_KILLED -> last(length, ServerFaults.killed(primary));
+            case REPLICA_LAGGING -> last(length, DatabaseFaults.stopped(backing.replica()));
+            case REPLICA_KILLED -> last(length, ServerFaults.killed(backing.replica().server()));
+            case REDIS_KILLED -> hangAndKill(backing.redis(), length);
+            case KAFKA_KILLED -> last(length, ServerFaults.killed(backing.kafka()));
+            case VOTING_KILLED ->
+                    last(length, ServerFaults.killed(testbed.votingService(random.nextInt(2))));
+            case PRIMARY_UNREACHABLE -> last(length, ServerFaults.partitioned(testbed.toPrimary()));
+            case TWO_SEQUENCERS -> confuseSequencers(testbed, length, random);
+            case DISK_FULL -> last(length, SmallDisk.filled(primary, testbed.primaryData()));
+            case EVENTS_REPEATED -> redeliver(testbed, length, random);
+            case PRIMARY_LOST -> {
+                last(length, DatabaseFaults.lost(testbed.primary(), backing.replica()));
+                testbed.switchTo(backing.replica());
+            }
+        }
+    }
+
+    private static void last(Duration length, AutoCloseable fault) throws Exception {
+        Thread.sleep(length);
+        fault.close();
+    }
+
+    private static void hangAndKill(BackingServer server, Duration length) throws Exception {
+        server.pause();
+        Thread.sleep(length.dividedBy(2));
+        last(length.dividedBy(2), ServerFaults.killed(server));
+    }
+
+    /**
+     * The consumers die while they work through the copies, and get another set when they are back.
+     */
+    private static void redeliver(Testbed testbed, Duration length, SplittableRandom random)
+            throws Exception {
+        RepeatedEvents.send(testbed.platform().kafka());
+        Thread.sleep(random.nextInt(200));
+        last(
+                length,
+                ServerFaults.killed(
+                        testbed.platform().instance(ServiceName.PROPOSAL_SERVICE).server(),
+                        testbed.platform().instance(ServiceName.NOTIFICATION_SERVICE).server()));
+        RepeatedEvents.send(testbed.platform().kafka());
+    }
+
+    /**
+     * Ends the lease again and again, so that both instances take it, and stops either in the
+     * middle of its work.
+     */
+    private static void confuseSequencers(Testbed testbed, Duration length, SplittableRandom random)
+            throws Exception {
+        Instant end = Instant.now().plus(length);
+        while (Instant.now().isBefore(end)) {
+            try (AutoCloseable _ = ServerFaults.frozen(testbed.votingService(random.nextInt(2)))) {
+                endLease(testbed, 5, random);
+            }
+            endLease(testbed, 20, random);
+        }
+    }
+
+    private static void endLease(Testbed testbed, int times, SplittableRandom random)
+            throws Exception {
+        for (int i = 0; i < times; i++) {
+            Sql.on(testbed.primary())
+                    .execute("UPDATE voting.log_head SET lease_until = UTC_TIMESTAMP(6)");
+            Thread.sleep(random.nextInt(200));
+        }
+    }
+}

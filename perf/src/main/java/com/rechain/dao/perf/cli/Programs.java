@@ -1,0 +1,32 @@
+package com.rechain.dao.perf.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs other programs to their end. */
+public final class Programs {
+    private Programs() {}
+
+    /** Runs the command that these words make. */
+    public static String run(Object... words) throws IOException {
+        List<String> command = Stream.of(words).map(Object::toString).toList();
+        return run(command.getFirst(), new ProcessBuilder(command).redirectErrorStream(true));
+    }
+
+    /**
+     * Returns the output of a program.
+     *
+     * @throws IOException with the name and the output if its exit code is not 0
+     */
+    public static String run(String name, ProcessBuilder program) throws IOException {
+        Process process = program.start();
+        String printed =
+                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException(name + " failed: " + printed);
+        }
+        return printed;
+    }
+}

@@ -1,0 +1,62 @@
+package com.rechain.dao.perf.diagnose.rule;
+
+import com.rechain.dao.perf.diagnose.cause.Cause;
+import com.rechain.dao.perf.diagnose.cause.Finding;
+import com.rechain.dao.perf.diagnose.figure.FigureComparison;
+import java.util.stream.Stream;
+
+/** The rules about memory and CPU in the code of a service. */
+public final class ApplicationRules {
+    private ApplicationRules() {}
+
+    /**
+     * A heap that keeps more memory after garbage collections in the last third of the run than in
+     * the first: 8 MB more, and 2 KB more for each request. Caches grow with their keys, a leak
+     * grows with the requests.
+     */
+    public static Stream<Finding> leak(FigureComparison figures) {
+        return Excess.grown(figures, ".heap_growth_kb", 3, 8 * 1_024)
+                .filter(service -> service.now(".heap_growth_kb_per_request") >= 2)
+                .map(service ->
+                        service.finding(
+                                Cause.MEMORY_LEAK,
+                                service.show(
+                                        "growth of the memory left after collections, in %s",
+                                        ".heap_growth_kb", " KB"),
+                                service.show(
+                                        "growth for each request",
+                                        ".heap_growth_kb_per_request",
+                                        " KB")));
+    }
+
+    /**
+     * A service that allocates four times as much memory as in a healthy run, and 256 KB more for
+     * each request. No response is that large, so the data is not the reason.
+     */
+    public static Stream<Finding> allocation(FigureComparison figures) {
+        return Excess.overHealthy(figures, ".alloc_kb", 4, 256)
+                .map(service ->
+                        service.finding(
+                                Cause.ALLOCATION_STORM,
+                                service.show(
+                                        "memory allocated per request of %s", ".alloc_kb", " KB"),
+                                service.show("share of the time in garbage collections", ".gc", ""),
+                                service.show("CPU per request", ".cpu_us", " us")));
+    }
+
+    /**
+     * A service that uses twice as much CPU per request as in a healthy run, and at least 0.5 ms
+     * more. A cached response costs about 40 us and a write 300 us, so a difference of that size is
+     * new work. CPU of the garbage collector is not counted.
+     */
+    public static Stream<Finding> cpu(FigureComparison figures) {
+        return Excess.overHealthy(figures, ".cpu_us", 2, 500)
+                .map(service ->
+                        service.finding(
+                                Cause.CPU_IN_HANDLER,
+                                service.show("CPU per request of %s", ".cpu_us", " us"),
+                                service.show("CPU used", ".cores", " cores"),
+                                service.show("share of the time in garbage collections", ".gc", ""),
+                                service.show("its response time", ".served_ms", " ms")));
+    }
+}

@@ -1,0 +1,113 @@
+package com.rechain.dao.perf.diagnose.rule;
+
+import com.rechain.dao.perf.diagnose.cause.Cause;
+import com.rechain.dao.perf.diagnose.cause.Finding;
+import com.rechain.dao.perf.diagnose.figure.FigureComparison;
+import com.rechain.dao.perf.model.ErlangC;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The rules about the counters of the database servers and their pools. */
+public final class DatabaseRules {
+    private DatabaseRules() {}
+
+    /**
+     * Rows that are read without an index: ten times as many as in a healthy run, a hundred per
+     * request, and five thousand per second (reading the server's status once a second scans some
+     * rows too). The table is named if the server counts by table.
+     */
+    public static Stream<Finding> missingIndex(FigureComparison figures) {
+        return Excess.grown(figures, ".scanned", 10, 100)
+                .filter(server -> server.now(".scanned_per_s") >= 5_000)
+                .map(server ->
+                        server.findingAt(
+                                table(figures, server.subject()),
+                                Cause.MISSING_INDEX,
+                                server.show(
+                                        "rows read without an index per request, on the %s",
+                                        ".scanned", ""),
+                                server.show(
+                                        "rows read for each row returned", ".read_per_sent", ""),
+                                server.show("CPU used by the database", ".cores", " cores")));
+    }
+
+    /**
+     * A service that sends twice as many statements per request as in a healthy run, and at least
+     * one more, each of them fast: rows are fetched one by one. A cache with fewer hits has the
+     * same effect; then that finding explains this one.
+     */
+    public static Stream<Finding> statements(FigureComparison figures) {
+        return Excess.overHealthy(figures, ".statements", 2, 1)
+                .map(pool ->
+                        pool.finding(
+                                Cause.N_PLUS_ONE,
+                                pool.show("statements per request of %s", ".statements", ""),
+                                pool.show("average time of a statement", ".query_ms", " ms"),
+                                pool.show("connections in use on average", ".pool_active", "")));
+    }
+
+    /**
+     * Transactions that wait for row locks for 50 ms of every second, and five times as long as in
+     * a healthy run. A batch commits in a few milliseconds, so such waits are not caused by
+     * commits.
+     */
+    public static Stream<Finding> rowLocks(FigureComparison figures) {
+        return Excess.grown(figures, ".lock_ms_per_s", 5, 50)
+                .filter(server -> server.subject().equals("primary"))
+                .map(server ->
+                        server.finding(
+                                Cause.ROW_LOCK_HOTSPOT,
+                                server.show(
+                                        "waiting time for row locks per second",
+                                        ".lock_ms_per_s",
+                                        " ms"),
+                                server.show("waits for a row lock per second", ".lock_waits", ""),
+                                figures.sentence(
+                                        "response time of voting-service",
+                                        "voting-service.served_ms",
+                                        " ms")));
+    }
+
+    /**
+     * A pool whose connections were all in use while threads waited for one, 1 ms on average: as
+     * long as a statement takes. The M/M/c model of a pool twice as large shows whether the size is
+     * the limit.
+     */
+    public static Stream<Finding> pool(FigureComparison figures) {
+        return Excess.grown(figures, ".pool_wait_ms", 3, 1)
+                .map(pool ->
+                        pool.finding(
+                                Cause.POOL_TOO_SMALL,
+                                pool.show(
+                                        "average wait for a connection of %s",
+                                        ".pool_wait_ms", " ms"),
+                                pool.show("most connections in use at once", ".pool_size", ""),
+                                pool.show("threads waiting on average", ".pool_awaiting", ""),
+                                queue(pool)));
+    }
+
+    private static String table(FigureComparison figures, String server) {
+        String scans = server + ".scan.";
+        return figures.run().between(scans, "").stream()
+                .max(
+                        Comparator.comparingDouble(table ->
+                                figures.now(scans + table) - figures.healthy(scans + table)))
+                .orElse(server);
+    }
+
+    private static String queue(Excess pool) {
+        int size = Math.max(1, (int) pool.now(".pool_size"));
+        double load = Math.min(pool.now(".pool_active"), 0.99 * size);
+        ErlangC now = new ErlangC(size, load);
+        ErlangC larger = new ErlangC(2 * size, load);
+        return String.format(
+                Locale.ROOT,
+                "M/M/c, %.2f busy: with %d connections %s of the requests wait, with %d %s",
+                load,
+                size,
+                FigureComparison.percent(now.waits()),
+                2 * size,
+                FigureComparison.percent(larger.waits()));
+    }
+}

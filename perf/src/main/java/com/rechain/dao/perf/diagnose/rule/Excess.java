@@ -1,0 +1,55 @@
+package com.rechain.dao.perf.diagnose.rule;
+
+import com.rechain.dao.perf.diagnose.cause.Cause;
+import com.rechain.dao.perf.diagnose.cause.Finding;
+import com.rechain.dao.perf.diagnose.figure.FigureComparison;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A service, server or pool with a figure above a threshold.
+ *
+ * @param factor the figure divided by the threshold
+ */
+record Excess(FigureComparison figures, String subject, double factor) {
+    /**
+     * Finds the subjects whose figure is {@code times} the healthy one and {@code least} above it.
+     */
+    static Stream<Excess> grown(
+            FigureComparison figures, String figure, double times, double least) {
+        return figures.run().between("", figure).stream()
+                .filter(one -> figures.grew(one + figure, times, least))
+                .map(one -> new Excess(figures, one, figures.excess(one + figure, times, least)));
+    }
+
+    /** Like {@link #grown}, for a figure that means nothing without a healthy one. */
+    static Stream<Excess> overHealthy(
+            FigureComparison figures, String figure, double times, double least) {
+        return grown(figures, figure, times, least)
+                .filter(one -> figures.healthy().has(one.subject + figure));
+    }
+
+    /** Finds the subjects whose figure reaches an absolute limit. */
+    static Stream<Excess> over(FigureComparison figures, String figure, double limit) {
+        return figures.run().between("", figure).stream()
+                .map(one -> new Excess(figures, one, figures.now(one + figure) / limit))
+                .filter(one -> one.factor >= 1);
+    }
+
+    double now(String figure) {
+        return figures.now(subject + figure);
+    }
+
+    /** A line of evidence; {@code %s} in the label stands for the subject. */
+    String show(String label, String figure, String unit) {
+        return figures.sentence(label.formatted(subject), subject + figure, unit);
+    }
+
+    Finding finding(Cause cause, String... evidence) {
+        return findingAt(subject, cause, evidence);
+    }
+
+    Finding findingAt(String where, Cause cause, String... evidence) {
+        return new Finding(cause, where, factor, List.of(evidence));
+    }
+}

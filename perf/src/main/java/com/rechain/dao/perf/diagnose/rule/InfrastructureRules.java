@@ -1,0 +1,82 @@
+package com.rechain.dao.perf.diagnose.rule;
+
+import com.rechain.dao.perf.diagnose.cause.Cause;
+import com.rechain.dao.perf.diagnose.cause.Finding;
+import com.rechain.dao.perf.diagnose.figure.FigureComparison;
+import java.util.stream.Stream;
+
+/** The rules about quotas, the network, the replica and the consumers of events. */
+public final class InfrastructureRules {
+    private InfrastructureRules() {}
+
+    /**
+     * A control group that was throttled for more than 5 % of the time. With the kernel's period of
+     * 100 ms this means pauses of tens of milliseconds several times a second, visible in every
+     * percentile above the median.
+     */
+    public static Stream<Finding> cpuQuota(FigureComparison figures) {
+        return Excess.over(figures, ".throttled", 0.05)
+                .map(service ->
+                        service.finding(
+                                Cause.CPU_QUOTA,
+                                "%s was throttled by its quota for %s of the time"
+                                        .formatted(
+                                                service.subject(),
+                                                FigureComparison.percent(
+                                                        service.now(".throttled"))),
+                                service.show("CPU used", ".cores", " cores"),
+                                service.show("its response time", ".served_ms", " ms")));
+    }
+
+    /**
+     * The gateway waits 3 ms longer than the service's own response time, and three times as long
+     * as in a healthy run: the time is lost between them. Busy processors have the same effect;
+     * then another finding explains this one.
+     */
+    public static Stream<Finding> network(FigureComparison figures) {
+        return Excess.overHealthy(figures, ".hop_ms", 3, 3)
+                .map(service ->
+                        service.findingAt(
+                                "gateway to " + service.subject(),
+                                Cause.NETWORK_DELAY,
+                                service.show(
+                                        "waiting time of the gateway beyond the response time of %s",
+                                        ".hop_ms", " ms"),
+                                service.show("response time of the service", ".served_ms", " ms"),
+                                figures.sentence("processors busy", "host.cpu", "")));
+    }
+
+    /**
+     * A replica that is more than two seconds behind on average. From that point on the services
+     * read from the primary.
+     */
+    public static Stream<Finding> replica(FigureComparison figures) {
+        return Excess.over(figures, ".replica_lag_s", 2)
+                .limit(1)
+                .map(service ->
+                        service.findingAt(
+                                "replica",
+                                Cause.REPLICA_BEHIND,
+                                service.show("replica lag, measured by %s", ".replica_lag_s", " s"),
+                                service.show(
+                                        "share of its reads on the primary",
+                                        ".reads_at_primary",
+                                        ""),
+                                figures.sentence(
+                                        "CPU used by the primary", "primary.cores", " cores")));
+    }
+
+    /**
+     * A consumer that is at least a thousand events behind, and ten times as many as in a healthy
+     * run.
+     */
+    public static Stream<Finding> consumers(FigureComparison figures) {
+        return Excess.grown(figures, ".consumer_lag", 10, 1_000)
+                .map(service ->
+                        service.finding(
+                                Cause.CONSUMERS_BEHIND,
+                                service.show(
+                                        "largest number of events that %s is behind",
+                                        ".consumer_lag", "")));
+    }
+}

@@ -1,0 +1,76 @@
+package com.rechain.dao.perf.fault;
+
+import com.rechain.dao.devstack.backing.BackingServer;
+import com.rechain.dao.devstack.backing.ProcessServer;
+import com.rechain.dao.devstack.port.TcpProxy;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Faults that signals, quotas and commands to Redis cause. */
+public final class ServerFaults {
+    private static final String STUTTER =
+            "trap 'kill -CONT %1$d; exit' TERM; while kill -STOP %1$d; do sleep 0.030; kill -CONT %1$d; sleep 0.015; done";
+
+    private ServerFaults() {}
+
+    /** Kills servers. The fault has ended when all of them answer again. */
+    public static AutoCloseable killed(BackingServer... servers) {
+        List.of(servers).forEach(BackingServer::kill);
+        return () -> {
+            List.of(servers).forEach(BackingServer::start);
+            List.of(servers).forEach(BackingServer::awaitReady);
+        };
+    }
+
+    public static AutoCloseable frozen(BackingServer server) {
+        server.pause();
+        return server::resume;
+    }
+
+    /** Freezes a server for 30 of every 45 ms. */
+    public static AutoCloseable stuttering(ProcessServer server) throws IOException {
+        long pid = server.process().pid();
+        Process shell =
+                new ProcessBuilder("sh", "-c", STUTTER.formatted(pid))
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+        return () -> {
+            shell.destroy();
+            shell.waitFor();
+            server.resume();
+        };
+    }
+
+    /** Holds back all traffic, and delivers it afterwards. */
+    public static AutoCloseable partitioned(TcpProxy proxy) {
+        proxy.block();
+        return proxy::unblock;
+    }
+
+    /**
+     * Empties all caches: Redis, and the processes' own, which are cleared when they lose the
+     * connection to Redis.
+     */
+    public static AutoCloseable emptyCaches(TemporaryPlatform platform) throws IOException {
+        redis(platform, "FLUSHALL");
+        redis(platform, "CLIENT KILL TYPE pubsub");
+        return () -> {};
+    }
+
+    private static void redis(TemporaryPlatform platform, String command) throws IOException {
+        try (Socket socket =
+                new Socket(InetAddress.ofLiteral("127.0.0.1"), platform.backing().redis().port())) {
+            socket.setSoTimeout(2_000);
+            socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            int first = socket.getInputStream().read();
+            if (first != '+' && first != ':') {
+                throw new IOException("Redis refused " + command);
+            }
+        }
+    }
+}

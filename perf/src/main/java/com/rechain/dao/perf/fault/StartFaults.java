@@ -1,0 +1,81 @@
+package com.rechain.dao.perf.fault;
+
+import com.rechain.dao.devstack.fleet.FleetSettings;
+import com.rechain.dao.devstack.port.InstancePorts;
+import com.rechain.dao.devstack.port.TcpProxy;
+import com.rechain.dao.perf.cli.UsageException;
+import com.rechain.dao.perf.fault.agent.AgentJar;
+import com.rechain.dao.perf.fault.agent.CodeFault;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.services.ServiceName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Faults with which the services are started. They last until the next start.
+ *
+ * @param restart starts the services with changed settings, and warms them up
+ */
+public record StartFaults(
+        TemporaryPlatform platform, Consumer<UnaryOperator<FleetSettings>> restart) {
+    /** Gives a service wrong settings. */
+    public AutoCloseable configured(ServiceName service, Map<String, String> variables) {
+        restart.accept(usual -> {
+            FleetSettings settings = usual;
+            for (Map.Entry<String, String> one : variables.entrySet()) {
+                settings = settings.withVariable(service, one.getKey(), one.getValue());
+            }
+            return settings;
+        });
+        return () -> {};
+    }
+
+    /** Runs so many instances of a service, and inserts a fault into the code of the last one. */
+    public AutoCloseable inCode(CodeFault fault, ServiceName service, int instances)
+            throws IOException {
+        Path jar = platform.folder("fault-agent.jar");
+        Path marker = platform.folder("injected-" + fault);
+        AgentJar.write(jar);
+        Files.deleteIfExists(marker);
+        int port = platform.ports(service, instances - 1).http();
+        String agent = "-javaagent:%s=%s,%s,%s".formatted(jar, fault, marker, port);
+        restart.accept(
+                usual -> usual.withInstances(service, instances).withJvmOption(service, agent));
+        // The warm-up has loaded the class, so the agent must have written the marker.
+        if (Files.notExists(marker)) {
+            throw new UsageException(
+                    "%s was not injected: %s has not loaded %s."
+                            .formatted(fault, service.text(), fault.type().replace('/', '.')));
+        }
+        return () -> {};
+    }
+
+    /** Delays the traffic between the gateway and the services, in each direction. */
+    public AutoCloseable slowNetwork(Duration delay) throws IOException {
+        List<TcpProxy> proxies = new ArrayList<>();
+        Map<String, String> upstreams = new HashMap<>();
+        for (ServiceName service : EnumSet.complementOf(EnumSet.of(ServiceName.GATEWAY))) {
+            InstancePorts ports = platform.ports(service, 0);
+            proxies.add(TcpProxy.to(ports.http(), delay));
+            upstreams.put(
+                    "DAO_GATEWAY_" + service.name(),
+                    "http://127.0.0.1:%d;health=http://127.0.0.1:%d/q/health/ready"
+                            .formatted(proxies.getLast().port(), ports.management()));
+        }
+        configured(ServiceName.GATEWAY, upstreams);
+        return () -> {
+            for (TcpProxy proxy : proxies) {
+                proxy.close();
+            }
+        };
+    }
+}
