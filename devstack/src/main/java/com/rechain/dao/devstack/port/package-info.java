@@ -1,4 +1,4 @@
-/** Finds free TCP ports, and holds the ports of an instance. */
+/** Finds free TCP ports, holds the ports of an instance, and forwards one port to another. */
 @NullMarked
 package com.rechain.dao.devstack.port;
 

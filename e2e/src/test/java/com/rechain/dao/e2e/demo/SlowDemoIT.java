@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.demo.DemoData;
 import com.rechain.dao.devstack.demo.DemoScript;
+import com.rechain.dao.devstack.port.TcpProxy;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Creates the demo data while every request takes half a second longer. */
+/** Creates the demo data while every request takes at least half a second longer. */
 @SkippedInContainers
 class SlowDemoIT {
     private static final int VOTERS = 8;
@@ -26,8 +28,10 @@ class SlowDemoIT {
     void aVoteThatIsClosedHasAllItsBallots() throws IOException {
         String slug = Community.freshHandle();
 
-        try (SlowProxy platform = new SlowProxy(Platform.url(), Duration.ofMillis(500))) {
-            new DemoData(script(slug), platform.address(), Clock.systemUTC()).create();
+        // The proxy delays both directions.
+        try (TcpProxy proxy = TcpProxy.to(Platform.url().getPort(), Duration.ofMillis(250))) {
+            URI slow = URI.create("http://127.0.0.1:" + proxy.port());
+            new DemoData(script(slug), slow, Clock.systemUTC()).create();
         }
 
         ApiClient anyone = Platform.anyone();

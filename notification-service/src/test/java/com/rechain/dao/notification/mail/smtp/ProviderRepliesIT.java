@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the replies and the silences of SMTP servers mean for a mail. */
+/** Tests what the replies and the silences of SMTP servers mean for a mail. */
 class ProviderRepliesIT {
     private static final String ADA = "ada@example.org";
     private static final SendResult SENT = new SendResult.Sent();

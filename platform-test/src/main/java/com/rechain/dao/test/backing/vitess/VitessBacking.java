@@ -10,6 +10,7 @@ import com.rechain.dao.devstack.embedded.EmbeddedBacking;
 import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.devstack.launch.Progress;
+import com.rechain.dao.devstack.port.TcpProxy;
 import com.rechain.dao.devstack.process.ProcessSpec;
 import com.rechain.dao.devstack.process.QuickJvm;
 import com.rechain.dao.services.Schema;
