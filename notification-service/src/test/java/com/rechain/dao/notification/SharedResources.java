@@ -2,15 +2,15 @@ package com.rechain.dao.notification;
 
 import static io.quarkus.test.common.TestResourceScope.GLOBAL;
 
-import com.rechain.dao.notification.support.FakePlatformResource;
 import com.rechain.dao.test.backing.BackingServicesResource;
+import com.rechain.dao.test.fake.FakeServices;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 
-/** Declares the servers that Quarkus gives to every {@code @QuarkusTest} of this module. */
+/** Declares the servers and fakes of every {@code @QuarkusTest} of this module. */
 @WithTestResource(
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "notifications"),
         scope = GLOBAL)
-@WithTestResource(value = FakePlatformResource.class, scope = GLOBAL)
+@WithTestResource(value = FakeServices.class, scope = GLOBAL)
 final class SharedResources {}

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.file.FileKey;
+import com.rechain.dao.test.backing.SharedBacking;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import java.time.Instant;
@@ -14,11 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeServiceEvents {
     private static final String ZEROS = "0".repeat(64);
 
-    private final KafkaProbe probe;
-
-    public FakeServiceEvents(BackingServices backing) {
-        probe = new KafkaProbe(backing);
-    }
+    private final KafkaProbe probe = new KafkaProbe(SharedBacking.get());
 
     /** The electorate of the proposal is frozen; returns the event's id. */
     public UUID electorateReady(UUID proposalId, UUID spaceId, Instant readyAt) {

@@ -26,6 +26,8 @@ class PersonalDataIT {
     FakeUserService users;
     FakeProposalService proposals;
 
+    private final Events events = new Events();
+
     @Test
     void myFilesAreInTheArchive() {
         FakeSpace space = users.aSpace();
@@ -48,7 +50,7 @@ class PersonalDataIT {
         String used = ada.keyOf(space.id(), "ada.png", SamplePictures.png(40, 40));
         proposals.files().add(used.substring(0, 32));
 
-        new Events(backing).accountClosed(ada.userId());
+        events.accountClosed(ada.userId());
 
         await().atMost(LIMIT)
                 .untilAsserted(() -> {
@@ -68,7 +70,7 @@ class PersonalDataIT {
         String unused = ada.keyOf(space.id(), "b.png", SamplePictures.png(40, 40));
         new Uploader(space.aMember(1)).sends(space.id(), "c.png", picture).statusCode(200);
 
-        new Events(backing).accountClosed(ada.userId());
+        events.accountClosed(ada.userId());
 
         await().atMost(LIMIT)
                 .untilAsserted(() -> given().get("/images/" + unused).then().statusCode(404));

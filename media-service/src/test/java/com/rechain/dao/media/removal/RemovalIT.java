@@ -32,6 +32,7 @@ class RemovalIT {
     FakeUserService users;
     FakeProposalService proposals;
 
+    private final Events events = new Events();
     private final byte[] picture = SamplePictures.png(60, 40);
     private FakeSpace space;
     private Uploader member;
@@ -146,8 +147,6 @@ class RemovalIT {
 
     @Test
     void filesOfAHiddenCommentAreWithheldUntilItIsShown() {
-        Events events = new Events(backing);
-
         events.moderated(UUID.randomUUID(), "COMMENT_HIDDEN", hash());
         events.moderated(space.id(), "COMMENT_HIDDEN", hash());
         await().atMost(LIMIT)
@@ -160,7 +159,6 @@ class RemovalIT {
 
     @Test
     void theLogoOfASpaceIsShownAlthoughACommentWithItIsHidden() {
-        Events events = new Events(backing);
         events.moderated(space.id(), "COMMENT_HIDDEN", hash());
         await().atMost(LIMIT)
                 .untilAsserted(() -> given().get("/images/" + key).then().statusCode(404));
@@ -174,7 +172,6 @@ class RemovalIT {
     @Test
     void aPictureOfAPersonIsShownAlthoughACommentWithItIsHidden() {
         String portrait = member.keyOf(null, "a.png", picture);
-        Events events = new Events(backing);
 
         events.moderated(space.id(), "COMMENT_HIDDEN", portrait.substring(0, 32));
         events.moderated(space.id(), "COMMENT_HIDDEN", hash());

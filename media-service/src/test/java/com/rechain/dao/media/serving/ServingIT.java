@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.media.support.Events;
 import com.rechain.dao.media.support.SampleDocuments;
 import com.rechain.dao.media.support.SamplePictures;
@@ -33,8 +32,9 @@ import org.junit.jupiter.api.Test;
 class ServingIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    BackingServices backing;
     FakeUserService users;
+
+    private final Events events = new Events();
 
     @Test
     void aPictureComesInTheFormatThatTheReaderAccepts() {
@@ -166,7 +166,7 @@ class ServingIT {
                         .keyOf(space.id(), "a.png", SamplePictures.png(50, 50));
         given().get("/images/" + key).then().statusCode(200);
 
-        new Events(backing).settingsChanged(space.id(), "PRIVATE");
+        events.settingsChanged(space.id(), "PRIVATE");
 
         await().atMost(LIMIT)
                 .untilAsserted(() -> given().get("/images/" + key).then().statusCode(404));
@@ -181,7 +181,7 @@ class ServingIT {
                         .keyOf(space.id(), "a.png", SamplePictures.png(50, 50));
 
         // user-service notes the time when it begins, and the upload has asked before it ended.
-        new Events(backing).settingsChanged(space.id(), "PRIVATE", begun);
+        events.settingsChanged(space.id(), "PRIVATE", begun);
 
         await().atMost(LIMIT)
                 .untilAsserted(() -> given().get("/images/" + key).then().statusCode(404));

@@ -1,6 +1,6 @@
 package com.rechain.dao.media.support;
 
-import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.test.backing.SharedBacking;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import java.time.Instant;
@@ -10,11 +10,7 @@ import java.util.UUID;
 
 /** Sends the events of the other services to Kafka. */
 public final class Events {
-    private final KafkaProbe probe;
-
-    public Events(BackingServices backing) {
-        probe = new KafkaProbe(backing);
-    }
+    private final KafkaProbe probe = new KafkaProbe(SharedBacking.get());
 
     /** The visibility of a space has changed. */
     public void settingsChanged(UUID spaceId, String visibility) {

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
@@ -25,31 +24,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What mails say, to whom they go, and how to unsubscribe from them. */
+/** Tests what mails say, to whom they go, and how to unsubscribe from them. */
 @QuarkusTest
 @SkippedInContainers
 class MailIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    BackingServices backing;
-    FakePlatform platform;
+    FakeUserService users;
     @Inject MockMailbox mailbox;
 
     private final UUID ada = UUID.randomUUID();
     private final UUID owner = UUID.randomUUID();
     private final UUID space = UUID.randomUUID();
-    private Events events;
+    private final Events events = new Events();
 
     @BeforeEach
     void aSpace() {
-        events = new Events(backing);
         events.spaceCreated(space, owner, "Hafen & <i>Co");
-        platform.reach(owner, "de", "Olga");
+        users.people().reach(owner, "de", "Olga");
     }
 
     @Test
     void aMailIsInTheReadersLanguageAndEscapesWhatPeopleWrote() {
-        String address = platform.reach(ada, "de", "Ada");
+        String address = users.people().reach(ada, "de", "Ada");
 
         events.invited(space, ada, owner, "Komm <b>an Bord");
 
@@ -64,9 +61,9 @@ class MailIT {
 
     @Test
     void aMailHasTheNameAndTheColourOfThePlatform() {
-        String address = platform.reach(ada, "en", "Ada");
+        String address = users.people().reach(ada, "en", "Ada");
         UUID open = UUID.randomUUID();
-        platform.link(open, "OPEN");
+        users.links().link(open, "OPEN");
 
         events.invited(space, ada, owner, "Come aboard", open);
 
@@ -80,9 +77,9 @@ class MailIT {
     void theMailAboutAnInvitationHasTheLinkToAcceptIt() {
         UUID answered = UUID.randomUUID();
         UUID open = UUID.randomUUID();
-        platform.link(answered, "REVOKED");
-        platform.link(open, "OPEN");
-        String address = platform.reach(ada, "en", "Ada");
+        users.links().link(answered, "REVOKED");
+        users.links().link(open, "OPEN");
+        String address = users.people().reach(ada, "en", "Ada");
 
         events.invited(space, ada, owner, "Answered", answered);
         events.invited(space, ada, owner, "Come aboard", open);
@@ -94,9 +91,9 @@ class MailIT {
 
     @Test
     void whoIsRefusedReadsItInAMail() {
-        String address = platform.reach(ada, "de", "Ada");
+        String address = users.people().reach(ada, "de", "Ada");
 
-        platform.present().standing(ada, Map.of());
+        users.people().standing(ada, Map.of());
         events.refused(space, ada, owner);
 
         assertThat(onlyMailTo(address).getSubject())
@@ -105,7 +102,7 @@ class MailIT {
 
     @Test
     void arabicIsWrittenFromRightToLeft() {
-        String address = platform.reach(ada, "ar-EG", "Ada");
+        String address = users.people().reach(ada, "ar-EG", "Ada");
 
         events.invited(space, ada, owner, "");
 
@@ -116,7 +113,7 @@ class MailIT {
 
     @Test
     void oneClickUnsubscribesFromSuchMailsAndFromNothingElse() {
-        String address = platform.reach(ada, "en", "Ada");
+        String address = users.people().reach(ada, "en", "Ada");
         events.invited(space, ada, owner, "First");
         Mail mail = onlyMailTo(address);
         assertThat(mail.getHeaders().get("List-Unsubscribe-Post"))
@@ -159,7 +156,7 @@ class MailIT {
 
     @Test
     void thePageCanEndAllNotificationMails() {
-        String address = platform.reach(ada, "fr", "Ada");
+        String address = users.people().reach(ada, "fr", "Ada");
         events.invited(space, ada, owner, "Bonjour");
         String url = onlyMailTo(address).getHeaders().get("List-Unsubscribe").getFirst();
         String path = url.replace("<https://dao.example", "").replace(">", "");
@@ -188,8 +185,8 @@ class MailIT {
     void aMailWithALinkIsSentAsLongAsTheLinkIsOpen() {
         UUID open = UUID.randomUUID();
         UUID used = UUID.randomUUID();
-        platform.link(open, "OPEN");
-        platform.link(used, "USED");
+        users.links().link(open, "OPEN");
+        users.links().link(used, "USED");
         String address = open + "@people.example";
         String useless = used + "@people.example";
 
@@ -213,7 +210,7 @@ class MailIT {
     @CsvSource({"en, Sign in", "de, Anmelden", "ar, تسجيل الدخول"})
     void theMailToSignInHasAButtonAndACode(String locale, String button) {
         UUID link = UUID.randomUUID();
-        platform.signInLink(link, "01234567");
+        users.links().signInLink(link, "01234567");
 
         events.mailRequested("SIGN_IN", link, link + "@people.example", locale);
 
@@ -228,7 +225,7 @@ class MailIT {
     @Test
     void theMailToANewcomerSaysThatNoPasswordIsNeeded() {
         UUID link = UUID.randomUUID();
-        platform.link(link, "OPEN");
+        users.links().link(link, "OPEN");
 
         events.mailRequested("ACCEPT_INVITATION", link, link + "@people.example", "en");
 
@@ -239,7 +236,7 @@ class MailIT {
 
     @Test
     void everyMailAboutASpaceLeadsToAPage() {
-        String address = platform.reach(ada, "en", "Ada");
+        String address = users.people().reach(ada, "en", "Ada");
         SentMails sent = new SentMails(mailbox);
 
         events.invited(space, ada, owner, "");
@@ -251,7 +248,7 @@ class MailIT {
                         "https://dao.example/s/space-"
                                 + space.toString().substring(24)
                                 + "/vote\n");
-        platform.present().standing(ada, Map.of());
+        users.people().standing(ada, Map.of());
         events.refused(space, ada, owner);
         assertThat(sent.await(address, "refused").getText())
                 .contains("See my spaces:\nhttps://dao.example/spaces\n");
@@ -259,8 +256,8 @@ class MailIT {
 
     @Test
     void withoutAConfirmedAddressThereIsNoMail() {
-        platform.withoutAddress(ada);
-        String address = platform.reach(owner, "en", "Olga");
+        users.people().withoutAddress(ada);
+        String address = users.people().reach(owner, "en", "Olga");
 
         events.invited(space, ada, owner, "Come aboard");
         events.invited(space, owner, ada, "And you");

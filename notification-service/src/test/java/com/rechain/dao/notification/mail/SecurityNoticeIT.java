@@ -6,9 +6,9 @@ import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.MailQueue;
 import com.rechain.dao.notification.mail.queue.MailRequest;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.junit.QuarkusTest;
@@ -40,7 +40,7 @@ class SecurityNoticeIT {
                     Map.entry("ACCOUNT_SUSPENDED", "/"),
                     Map.entry("ACCOUNT_RESTORED", "/spaces"));
 
-    FakePlatform platform;
+    FakeUserService users;
     @Inject MailQueue queue;
     @Inject MockMailbox mailbox;
     @Inject Phrases phrases;
@@ -64,7 +64,7 @@ class SecurityNoticeIT {
     @EnumSource
     void theWarningToTheOldAddressCannotBeIgnoredButARequestToConfirmCan(Language language) {
         UUID link = UUID.randomUUID();
-        platform.link(link, "OPEN");
+        users.links().link(link, "OPEN");
         String ignore = phrases.text(language, "mail.ignore");
 
         String warned = request("UNDO_ADDRESS_CHANGE", link, language);

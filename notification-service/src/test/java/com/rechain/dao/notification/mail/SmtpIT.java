@@ -2,13 +2,12 @@ package com.rechain.dao.notification.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SmtpServer;
 import com.rechain.dao.notification.support.SmtpServerResource;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.mail.MessagingException;
@@ -33,24 +32,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SmtpIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    BackingServices backing;
-    FakePlatform platform;
+    FakeUserService users;
     SmtpServer smtp;
 
     private final UUID ada = UUID.randomUUID();
     private final UUID owner = UUID.randomUUID();
     private final UUID space = UUID.randomUUID();
-    private Events events;
+    private final Events events = new Events();
 
     @BeforeEach
     void aSpace() {
-        events = new Events(backing);
         events.spaceCreated(space, owner, "Café");
     }
 
     @Test
     void aMailHasTextAndHtmlAndCanBeUnsubscribed() throws MessagingException, IOException {
-        String address = platform.reach(ada, "fr", "Zoé");
+        String address = users.people().reach(ada, "fr", "Zoé");
 
         events.invited(space, ada, owner, "Bienvenue à bord");
 
@@ -79,7 +76,7 @@ class SmtpIT {
     void theNameOfASpaceStaysTextInTheHeaders(String name) throws MessagingException {
         UUID other = UUID.randomUUID();
         events.spaceCreated(other, owner, name);
-        String address = platform.reach(ada, "en", "Ada");
+        String address = users.people().reach(ada, "en", "Ada");
 
         events.invited(other, ada, owner, "");
 
@@ -95,38 +92,37 @@ class SmtpIT {
     void userServiceLearnsOfInvitationsThatAreDelayedOrRefused() {
         UUID toAccount = UUID.randomUUID();
         UUID toAddress = UUID.randomUUID();
-        platform.link(toAccount, "OPEN");
-        platform.link(toAddress, "OPEN");
-        platform.reach(ada, "en", "Ada");
+        users.links().link(toAccount, "OPEN");
+        users.links().link(toAddress, "OPEN");
+        users.people().reach(ada, "en", "Ada");
         smtp.stop();
         try {
             events.invited(space, ada, owner, "Come aboard", toAccount);
             Awaitility.await()
                     .atMost(LIMIT)
-                    .until(() -> platform.facts().reports(toAccount).contains("DELAYED"));
+                    .until(() -> users.links().reports(toAccount).contains("DELAYED"));
         } finally {
-            smtp.start();
+            smtp.listen();
         }
         events.mailRequested("ACCEPT_INVITATION", toAddress, "no address", "en");
 
         Awaitility.await()
                 .atMost(LIMIT)
                 .untilAsserted(() -> {
-                    assertThat(platform.facts().reports(toAccount))
-                            .containsExactly("DELAYED", "SENT");
-                    assertThat(platform.facts().reports(toAddress)).containsExactly("REFUSED");
+                    assertThat(users.links().reports(toAccount)).containsExactly("DELAYED", "SENT");
+                    assertThat(users.links().reports(toAddress)).containsExactly("REFUSED");
                 });
     }
 
     @Test
     void aMailWaitsUntilTheServerIsBackAndArrivesOnce() {
-        String address = platform.reach(ada, "en", "Ada");
+        String address = users.people().reach(ada, "en", "Ada");
         smtp.stop();
         try {
             events.invited(space, ada, owner, "Come aboard");
             new Inbox(ada).awaitOne("INVITED");
         } finally {
-            smtp.start();
+            smtp.listen();
         }
 
         onlyMailTo(address);

@@ -3,10 +3,8 @@ package com.rechain.dao.notification.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -14,6 +12,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.FakeVotingService;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
@@ -41,9 +40,8 @@ class VoteMailIT {
             {"choice":3,"label":"ليلى حداد","score":"900"}]}}\
             """;
 
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
+    FakeVotingService voting;
     @Inject MockMailbox mailbox;
     @Inject Primary primary;
 
@@ -51,12 +49,11 @@ class VoteMailIT {
     private final UUID author = UUID.randomUUID();
     private FakeSpace space;
     private UUID ada;
-    private Events events;
+    private final Events events = new Events();
     private SentMails sent;
 
     @BeforeEach
     void aSpaceInBerlin() {
-        events = new Events(backing);
         sent = new SentMails(mailbox);
         space = users.aSpace();
         ada = space.aMember(1);
@@ -70,11 +67,11 @@ class VoteMailIT {
     @Test
     void thoseWhoGetAPersonalLinkAreWarnedAndOthersGetThePlainOne() {
         UUID ben = space.aMember(1);
-        String adas = platform.reach(ada, "en", "Ada");
-        String bens = platform.reach(ben, "en", "Ben");
-        platform.withoutTimeZone(ben);
-        platform.facts().ballotLinks(id, 200);
-        platform.facts().withoutBallotLink(ben);
+        String adas = users.people().reach(ada, "en", "Ada");
+        String bens = users.people().reach(ben, "en", "Ben");
+        users.people().withoutTimeZone(ben);
+        users.links().ballotLinks(id, 200);
+        users.links().withoutBallotLink(ben);
 
         open(id, "A new roof", List.of(ada, ben));
 
@@ -86,7 +83,7 @@ class VoteMailIT {
         assertThat(sent.await(bens, "Vote now").getText())
                 .contains("/p/" + id + "#vote\n", "(Berlin time)")
                 .doesNotContain(PERSONAL);
-        assertThat(platform.facts().ballotLinkCalls(id)).containsExactly(2);
+        assertThat(users.links().ballotLinkCalls(id)).containsExactly(2);
 
         events.concluded(id, space.id(), "DEFEATED");
 
@@ -98,7 +95,7 @@ class VoteMailIT {
     @ParameterizedTest
     @CsvSource({"en, '1,250.5', Guardian", "de, '1.250,5', Wächter", "ar, '1,250.5', حارس"})
     void aChangeOfWeightOrRoleIsMailedWithALinkToTheLog(String locale, String before, String role) {
-        String address = platform.reach(ada, locale, "Ada");
+        String address = users.people().reach(ada, locale, "Ada");
 
         events.changed(space.id(), ada, author, "MEMBER", "7700");
         assertThat(sent.await(address, "77").getText()).contains(before, "/log?show=mine\n");
@@ -109,13 +106,13 @@ class VoteMailIT {
 
     @Test
     void theMailWaitsWhileItsLinkCannotBeMade() {
-        String address = platform.reach(ada, "en", "Ada");
-        platform.facts().ballotLinks(id, 503);
+        String address = users.people().reach(ada, "en", "Ada");
+        users.links().ballotLinks(id, 503);
 
         open(id, "A new roof", List.of(ada));
-        await().atMost(LIMIT).until(() -> platform.facts().ballotLinkCalls(id).size() >= 2);
+        await().atMost(LIMIT).until(() -> users.links().ballotLinkCalls(id).size() >= 2);
         assertThat(mailbox.getMailsSentTo(address)).isEmpty();
-        platform.facts().ballotLinks(id, 200);
+        users.links().ballotLinks(id, 200);
 
         assertThat(sent.await(address, "Vote now").getText()).contains(personalLink(id));
     }
@@ -123,8 +120,8 @@ class VoteMailIT {
     @ParameterizedTest
     @CsvSource({"en, Result of, '577.33'", "de, Ergebnis von, '577,33'", "ar, نتيجة, '577.33'"})
     void theResultNamesTheWinnersAndTheNumbers(String locale, String subject, String score) {
-        String address = platform.reach(ada, locale, "Ada");
-        platform.facts().voting(id, "result", ELECTION);
+        String address = users.people().reach(ada, locale, "Ada");
+        voting.answer(id, "result", ELECTION);
         open(id, "The board of 2027", List.of());
 
         events.concluded(id, space.id(), "SUCCEEDED");
@@ -143,12 +140,12 @@ class VoteMailIT {
     })
     void aBallotThatWasCastByLinkIsConfirmedWhateverTheVoterHasChosen(
             String locale, String subject, String time) {
-        String address = platform.reach(ada, locale, "Ada");
-        platform.withoutTimeZone(ada);
+        String address = users.people().reach(ada, locale, "Ada");
+        users.people().withoutTimeZone(ada);
         new Inbox(ada).wantsMail("NEVER", NotificationKind.values());
         open(id, "A new roof", List.of(ada));
 
-        platform.facts().ballotLinks(id, 200);
+        users.links().ballotLinks(id, 200);
         events.votedByLink(id, space.id(), ada, Instant.parse("2026-12-24T10:12:00Z"));
 
         Mail mail = SentMails.saved("ballot-" + locale, sent.await(address, subject));
@@ -159,10 +156,10 @@ class VoteMailIT {
 
     @Test
     void theSubjectOfASummarySaysWhatIsInIt() {
-        String address = platform.reach(ada, "en", "Ada");
+        String address = users.people().reach(ada, "en", "Ada");
         UUID roof = UUID.randomUUID();
-        platform.facts().voting(id, "result", ELECTION);
-        platform.facts().ballotLinks(roof, 200);
+        voting.answer(id, "result", ELECTION);
+        users.links().ballotLinks(roof, 200);
         new Inbox(ada).wantsMail("DAILY", NotificationKind.values());
         events.delegated(space.id(), author, List.of(ada));
         open(id, "The new board", List.of());
@@ -187,7 +184,7 @@ class VoteMailIT {
     }
 
     private void open(UUID proposalId, String title, List<UUID> voters) {
-        platform.missingVoters(proposalId, voters);
+        voting.missingVoters(proposalId, voters);
         events.published(proposalId, space.id(), author, title, Events.inHours(12));
         events.started(proposalId, space.id(), Events.now());
     }

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.support;
 
-import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.test.backing.SharedBacking;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.folder.DaoRoot;
@@ -18,11 +18,7 @@ public final class Events {
     private static final String PROPOSALS = "proposal-events";
     private static final String ZEROS = "0".repeat(64);
 
-    private final KafkaProbe probe;
-
-    public Events(BackingServices backing) {
-        probe = new KafkaProbe(backing);
-    }
+    private final KafkaProbe probe = new KafkaProbe(SharedBacking.get());
 
     public UUID spaceCreated(UUID spaceId, UUID ownerId, String name) {
         return send(

@@ -2,7 +2,7 @@ package com.rechain.dao.notification.support;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.test.backing.SharedBacking;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import java.util.HashMap;
@@ -17,8 +17,8 @@ public final class LaterEvents {
     private final KafkaProbe probe;
     private final UUID spaceId;
 
-    public LaterEvents(BackingServices backing, UUID spaceId) {
-        this.probe = new KafkaProbe(backing);
+    public LaterEvents(UUID spaceId) {
+        this.probe = new KafkaProbe(SharedBacking.get());
         this.spaceId = spaceId;
     }
 

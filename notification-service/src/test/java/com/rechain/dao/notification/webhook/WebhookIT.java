@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.platform.background.webhook.WebhookKeys;
@@ -38,18 +37,16 @@ class WebhookIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SECRET = "a secret of thirty-two characters or more";
 
-    BackingServices backing;
     FakeUserService users;
 
     private final WebhookReceiver receiver = new WebhookReceiver();
     private final UUID proposal = UUID.randomUUID();
     private FakeSpace space;
     private Inbox admin;
-    private Events events;
+    private final Events events = new Events();
 
     @BeforeEach
     void aSpaceWithAnAdmin() {
-        events = new Events(backing);
         space = users.aSpace();
         admin = new Inbox(space.aMember("ADMIN", 1));
     }

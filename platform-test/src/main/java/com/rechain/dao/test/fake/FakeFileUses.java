@@ -1,19 +1,19 @@
 package com.rechain.dao.test.fake;
 
-import com.sun.net.httpserver.HttpExchange;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /** The route of a fake service that tells which uploaded files are in use. */
 public final class FakeFileUses {
-    static final String PATH = "/internal/file-references";
 
     private final Set<String> used = ConcurrentHashMap.newKeySet();
     private volatile boolean away;
     private volatile boolean old;
+
+    FakeFileUses(FakeService service) {
+        service.on("POST /internal/file-references", this::answer);
+    }
 
     /** Refers to the file with this hash from now on. */
     public void add(String hash) {
@@ -34,23 +34,12 @@ public final class FakeFileUses {
         this.old = old;
     }
 
-    void answer(HttpExchange exchange) throws IOException {
+    private Object answer(FakeRequest request) {
         if (old) {
-            HttpStub.answer(exchange, 404, "application/problem+json", "{\"code\":\"not-found\"}");
-            return;
+            return FakeService.NOT_FOUND;
         }
-        if (away) {
-            HttpStub.answer(
-                    exchange, 503, "application/problem+json", "{\"code\":\"unavailable\"}");
-            return;
-        }
-        String question =
-                new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        String answer =
-                used.stream()
-                        .filter(question::contains)
-                        .map(hash -> '"' + hash + '"')
-                        .collect(Collectors.joining(",", "{\"used\":[", "]}"));
-        HttpStub.answer(exchange, 200, "application/json", answer);
+        return away
+                ? FakeService.UNAVAILABLE
+                : Map.of("used", used.stream().filter(request.body()::contains).toList());
     }
 }

@@ -1,38 +1,100 @@
 package com.rechain.dao.test.fake;
 
-import com.sun.net.httpserver.HttpExchange;
-import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Proposal-service as other services see it: tells what was published, and which files texts refer
- * to, from memory.
- */
-public final class FakeProposalService implements AutoCloseable {
-    private final Map<String, String> publications = new ConcurrentHashMap<>();
-    private final FakeFileUses files = new FakeFileUses();
-    private final String secret;
-    private final HttpStub http;
+/** A stand-in for proposal-service that tells of proposals, comments and used files from memory. */
+public final class FakeProposalService extends FakeService {
+    /** The author of every proposal in a list of titles. A title is "Title of" and the id. */
+    public static final String AUTHOR = "0198f6a2-7c00-7000-8000-00000000a001";
 
-    private FakeProposalService(String secret) {
-        this.secret = secret;
-        this.http = HttpStub.start(this::handle);
+    private static final Map<String, Object> READABLE =
+            Map.of("takenDown", false, "hidden", false, "reported", false, "mentions", List.of());
+
+    private final Map<UUID, Object> publications = new ConcurrentHashMap<>();
+    private final Map<UUID, Object> wordings = new ConcurrentHashMap<>();
+    private final Map<String, JsonNode> votes = new ConcurrentSkipListMap<>();
+    private final Map<String, List<Integer>> waiting = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Object>> comments = new ConcurrentHashMap<>();
+    private final Map<String, Object> mutes = new ConcurrentHashMap<>();
+    private final FakeFileUses files = new FakeFileUses(this);
+
+    FakeProposalService(String secret) {
+        super("proposals", secret);
+        on(
+                "GET /internal/v1/proposals/*/publication",
+                request -> publications.getOrDefault(request.id(1), NOT_FOUND));
+        on(
+                "GET /internal/v1/proposals/*/publication/wording",
+                request -> wordings.getOrDefault(request.id(1), NOT_FOUND));
+        on("GET /internal/v1/proposals/titles", FakeProposalService::titles);
+        on(
+                "GET /internal/v1/votes",
+                request -> Map.of("votes", known(votes, request.queries("id"))));
+        on("GET /internal/v1/votes/running", request -> Map.of("votes", running(request)));
+        on("GET /internal/v1/votes/waiting-with-amounts", this::waiting);
+        on(
+                "POST /internal/v1/discussions/comments",
+                request -> request.texts("ids").map(this::commentOf).toList());
+        on("POST /internal/v1/discussions/mutes", request -> known(mutes, request.texts("ids")));
     }
 
-    /** Starts it; internal calls must carry the secret. */
-    public static FakeProposalService start(String secret) {
-        return new FakeProposalService(secret);
-    }
-
-    public String url() {
-        return http.url();
-    }
-
-    /** Publishes a proposal; {@code payload} is that of proposal.published.v1. */
+    /** Publishes a proposal; {@code payload} is the payload of proposal.published.v1. */
     public void publish(UUID proposalId, String payload) {
-        publications.put("/internal/v1/proposals/" + proposalId + "/publication", payload);
+        publications.put(proposalId, payload);
+    }
+
+    /** Sets the wording of a proposal. Later changes of the object show in the answers. */
+    public void wording(UUID proposalId, JsonNode wording) {
+        wordings.put(proposalId, wording);
+    }
+
+    /**
+     * Adds a vote, and returns its JSON for changes; {@code startedAt} is null before the start.
+     */
+    public ObjectNode vote(
+            UUID id,
+            UUID spaceId,
+            UUID authorId,
+            String title,
+            @Nullable Instant startedAt,
+            Instant endsAt) {
+        ObjectNode vote =
+                JSON.createObjectNode()
+                        .put("proposalId", id.toString())
+                        .put("spaceId", spaceId.toString())
+                        .put("authorId", authorId.toString())
+                        .put("number", 3)
+                        .put("title", title)
+                        .put("startedAt", startedAt == null ? null : startedAt.toString())
+                        .put("endsAt", endsAt.toString())
+                        .putNull("concludedAt")
+                        .putNull("canceledAt");
+        votes.put(id.toString(), vote);
+        return vote;
+    }
+
+    /** Adds a proposal that depends on the decimals of its space. */
+    public void waitsWithAmounts(UUID spaceId, int number) {
+        waiting.put(spaceId.toString(), List.of(number));
+    }
+
+    /** Sets fields of a comment, such as {@code hidden}. All other comments are readable. */
+    public void comment(UUID commentId, Map<String, Object> fields) {
+        comments.put(commentId.toString(), fields);
+    }
+
+    public void mute(UUID spaceId, UUID accountId) {
+        mutes.put(accountId.toString(), Map.of("spaceId", spaceId, "accountId", accountId));
     }
 
     /** The files that texts refer to. */
@@ -40,20 +102,37 @@ public final class FakeProposalService implements AutoCloseable {
         return files;
     }
 
-    @Override
-    public void close() {
-        http.close();
+    private static <T> List<T> known(Map<String, T> items, Stream<String> ids) {
+        return ids.filter(items::containsKey).map(items::get).toList();
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        boolean known = secret.equals(exchange.getRequestHeaders().getFirst("Dao-Internal-Secret"));
-        String payload = publications.get(exchange.getRequestURI().getPath());
-        if (known && exchange.getRequestURI().getPath().equals(FakeFileUses.PATH)) {
-            files.answer(exchange);
-        } else if (known && payload != null) {
-            HttpStub.answer(exchange, 200, "application/json", payload);
-        } else {
-            HttpStub.answer(exchange, 404, "application/problem+json", "{\"code\":\"not-found\"}");
+    private static Object titles(FakeRequest request) {
+        Map<String, String> titles = new HashMap<>();
+        Map<String, String> authors = new HashMap<>();
+        for (String id : request.queries("id").toList()) {
+            titles.put(id, "Title of " + id);
+            authors.put(id, AUTHOR);
         }
+        return Map.of("titles", titles, "authors", authors);
+    }
+
+    private List<JsonNode> running(FakeRequest request) {
+        return votes.entrySet().stream()
+                .filter(vote -> vote.getKey().compareTo(request.query("after", "")) > 0)
+                .map(Map.Entry::getValue)
+                .filter(vote -> vote.hasNonNull("startedAt"))
+                .limit(Long.parseLong(request.query("limit", "")))
+                .toList();
+    }
+
+    private Object waiting(FakeRequest request) {
+        return Map.of("numbers", waiting.getOrDefault(request.query("spaceId", ""), List.of()));
+    }
+
+    private Map<String, Object> commentOf(String id) {
+        Map<String, Object> comment = new HashMap<>(READABLE);
+        comment.put("id", id);
+        comment.putAll(comments.getOrDefault(id, Map.of()));
+        return comment;
     }
 }

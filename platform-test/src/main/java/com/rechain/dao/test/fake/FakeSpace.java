@@ -146,10 +146,6 @@ public final class FakeSpace {
         return scale;
     }
 
-    boolean hasMember(String userId) {
-        return roles.containsKey(userId);
-    }
-
     /** Closes the space as an operator would. {@code reason} must not need escapes in JSON. */
     public void close(String reason) {
         closedReason = "\"" + reason + "\"";

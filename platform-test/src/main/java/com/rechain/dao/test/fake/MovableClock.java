@@ -1,6 +1,8 @@
 package com.rechain.dao.test.fake;
 
 import com.rechain.dao.platform.time.DatabaseClock;
+import io.quarkus.test.junit.callback.QuarkusTestAfterEachCallback;
+import io.quarkus.test.junit.callback.QuarkusTestMethodContext;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Instance;
@@ -9,6 +11,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the clock of a service under test. It runs like that clock until a test stops it. */
@@ -16,8 +19,17 @@ import org.jspecify.annotations.Nullable;
 @Alternative
 @Priority(1)
 public class MovableClock extends Clock {
+    private static final AtomicReference<@Nullable Instant> STOPPED_AT = new AtomicReference<>();
+
     private final Clock running;
-    private volatile @Nullable Instant stoppedAt;
+
+    /** Lets the clock run again after each Quarkus test. */
+    public static final class Restart implements QuarkusTestAfterEachCallback {
+        @Override
+        public void afterEach(QuarkusTestMethodContext context) {
+            STOPPED_AT.set(null);
+        }
+    }
 
     /**
      * @param clock the clock of the service; an application without one uses the system's clock
@@ -27,16 +39,16 @@ public class MovableClock extends Clock {
     }
 
     public void stopAt(Instant instant) {
-        stoppedAt = instant;
+        STOPPED_AT.set(instant);
     }
 
     public void run() {
-        stoppedAt = null;
+        STOPPED_AT.set(null);
     }
 
     @Override
     public Instant instant() {
-        Instant stopped = stoppedAt;
+        Instant stopped = STOPPED_AT.get();
         return stopped == null ? running.instant() : stopped;
     }
 

@@ -1,27 +1,33 @@
 package com.rechain.dao.test.backing;
 
+import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.test.fake.FakeServices;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.FakeUserServiceResource;
+import com.rechain.dao.test.fake.MovableClock;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Instant;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 @WithTestResource(
         value = BackingServicesResource.class,
         initArgs = @ResourceArg(name = "schema", value = "voting"))
-@WithTestResource(FakeUserServiceResource.class)
+@WithTestResource(FakeServices.class)
 class BackingServicesResourceIT {
     BackingServices backing;
     FakeUserService users;
+    @Inject MovableClock clock;
 
     @ConfigProperty(name = "DAO_DB_PRIMARY_URL")
     String url;
@@ -51,6 +57,15 @@ class BackingServicesResourceIT {
         backing.redis().start();
         backing.redis().awaitReady();
         assertThat(backing.redis().alive()).isTrue();
+    }
+
+    @RepeatedTest(2)
+    void aTestInheritsNoStoppedClockAndNoOutage() {
+        assertThat(clock.instant()).isAfter(Instant.EPOCH);
+        given().get(users.url() + "/api/v1/users").then().statusCode(200);
+
+        clock.stopAt(Instant.EPOCH);
+        users.goAway();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package com.rechain.dao.test.fake;
 
 import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
@@ -20,7 +21,7 @@ class FakeUserServiceTest {
     private static final String SECRET = "s3cret";
     private static final String PAST = Instant.now().minusSeconds(1).toString();
 
-    private final FakeUserService users = FakeUserService.start(SECRET);
+    private final FakeUserService users = new FakeUserService(SECRET);
     private final FakeSpace space = users.aSpace();
 
     @AfterEach
@@ -89,6 +90,19 @@ class FakeUserServiceTest {
 
         users.comeBack();
         internal("").then().statusCode(200).body("visibility", equalTo("PUBLIC"));
+    }
+
+    @Test
+    void staleConnectionsAndBrokenBodiesFailUntilItComesBack() {
+        users.hangUp(100);
+        assertThatIOException().isThrownBy(() -> internal("").asString());
+
+        users.comeBack();
+        users.breakOff();
+        assertThatIOException().isThrownBy(() -> internal("").asString());
+
+        users.comeBack();
+        internal("").then().statusCode(200);
     }
 
     private Response internal(String path) {

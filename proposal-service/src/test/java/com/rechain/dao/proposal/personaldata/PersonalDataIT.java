@@ -198,8 +198,7 @@ class PersonalDataIT {
 
     private void send(String type, UUID person, String payload) {
         EventContract.assertKept(type, payload);
-        new FakeServiceEvents(backing)
-                .send("user-events", UUID.randomUUID(), type, person, payload);
+        new FakeServiceEvents().send("user-events", UUID.randomUUID(), type, person, payload);
     }
 
     private static String calendar(UUID member, FakeSpace space) {

@@ -215,7 +215,7 @@ class ChangingOrderIT {
 
     private void moveEnd(String id, FakeSpace space, int days) {
         String end = end(days);
-        new FakeServiceEvents(backing)
+        new FakeServiceEvents()
                 .windowMoved(
                         UUID.fromString(id),
                         space.id(),

@@ -15,7 +15,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.startsWith;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class ProposalResponsesIT {
-    BackingServices backing;
     FakeUserService users;
 
     @Test
@@ -166,7 +164,7 @@ class ProposalResponsesIT {
 
         // The electorate will be ready at a later instant. At that instant the responses change,
         // although nothing is written.
-        new FakeServiceEvents(backing).electorateReady(id, space.id(), later);
+        new FakeServiceEvents().electorateReady(id, space.id(), later);
 
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(

@@ -98,7 +98,7 @@ class ProposalSearchIT {
         labelled.put("labels", List.of("Money"));
         UUID money = created(author, labelled);
         publish(author, money);
-        new FakeServiceEvents(backing)
+        new FakeServiceEvents()
                 .electorateReady(
                         UUID.fromString(active),
                         space.id(),

@@ -12,7 +12,6 @@ import static io.restassured.RestAssured.given;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -39,8 +38,9 @@ class ClosedSpaceIT {
             "onlyByProposal":false}\
             """;
 
-    BackingServices backing;
     FakeUserService users;
+
+    private final FakeServiceEvents events = new FakeServiceEvents();
 
     @Test
     void nothingIsAddedToAClosedSpace() {
@@ -74,7 +74,7 @@ class ClosedSpaceIT {
         given().get(PROPOSAL, id).then().statusCode(200);
         as(author).delete(PROPOSAL + "/comments/{comment}", id, comment).then().statusCode(204);
         Instant ready = Instant.now();
-        new FakeServiceEvents(backing).electorateReady(id, space.id(), ready);
+        events.electorateReady(id, space.id(), ready);
         expectState(id, "ACTIVE");
     }
 
@@ -100,7 +100,7 @@ class ClosedSpaceIT {
         close(space, 1);
 
         space.reopen();
-        new FakeServiceEvents(backing).spaceClosed(space.id(), null, 2, Instant.now());
+        events.spaceClosed(space.id(), null, 2, Instant.now());
 
         await().atMost(LIMIT)
                 .untilAsserted(() ->
@@ -136,7 +136,7 @@ class ClosedSpaceIT {
     private void close(FakeSpace space, long version) {
         UUID member = space.aMember(1);
         space.close(REASON);
-        new FakeServiceEvents(backing).spaceClosed(space.id(), REASON, version, Instant.now());
+        events.spaceClosed(space.id(), REASON, version, Instant.now());
         await().atMost(LIMIT)
                 .untilAsserted(() ->
                         as(member).body(draft(space.id())).post(PROPOSALS).then().statusCode(409));

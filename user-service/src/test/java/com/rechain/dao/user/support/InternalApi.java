@@ -3,6 +3,7 @@ package com.rechain.dao.user.support;
 import static io.restassured.RestAssured.given;
 
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.test.backing.SharedBacking;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import java.time.Instant;
@@ -17,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param secret the secret that services share
  */
 public record InternalApi(String secret) {
+    /** Sends the secret that the service under test expects. */
+    public InternalApi() {
+        this(SharedBacking.get().secrets().value("internal"));
+    }
+
     public Response preview(UUID space, Object changes) {
         return request()
                 .contentType("application/json")

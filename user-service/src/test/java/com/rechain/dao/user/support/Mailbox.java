@@ -8,12 +8,23 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.link.LinkKind;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
 /** Opens the links in mails to people, as notification-service would send them. */
-public record Mailbox(Primary primary, InternalApi api) {
+@Singleton
+public class Mailbox {
+    @Inject Primary primary;
+
+    private final InternalApi api = new InternalApi();
+
+    public InternalApi api() {
+        return api;
+    }
+
     /** The ids of all links of this kind to {@code address}, the newest first. */
     public List<UUID> links(String address, LinkKind kind) {
         return primary.call(c ->
@@ -46,6 +57,13 @@ public record Mailbox(Primary primary, InternalApi api) {
     /** Confirms the address of {@code person} by the link that was mailed there. */
     public void confirms(Person person) {
         press(path(person.email(), LinkKind.CONFIRM_ADDRESS)).then().statusCode(200);
+    }
+
+    /** A new person whose address is confirmed. */
+    public Person aConfirmedPerson() {
+        Person person = Person.create();
+        confirms(person);
+        return person;
     }
 
     /** Marks the address of an account as confirmed, without a mail. */

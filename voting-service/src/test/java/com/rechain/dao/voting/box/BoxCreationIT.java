@@ -4,13 +4,11 @@ import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
-import com.rechain.dao.test.fake.FakeProposalServiceResource;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import org.junit.jupiter.api.Test;
@@ -19,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A vote can be used before its proposal's event has arrived. */
 @QuarkusTest
-@WithTestResource(FakeProposalServiceResource.class)
 @SkippedInContainers
 class BoxCreationIT {
     FakeUserService users;

@@ -29,7 +29,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,11 +55,6 @@ class DelegatedVoteIT {
         five = VoterClient.of(space.aMember(5));
         space.delegate(owner.userId(), empty.userId(), "SPACE", 6_000);
         space.delegate(owner.userId(), five.userId(), "SPACE", 2_500);
-    }
-
-    @AfterEach
-    void timeGoesOn() {
-        clock.run();
     }
 
     @Test

@@ -2,15 +2,15 @@ package com.rechain.dao.notification.facts.backfill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.FakeVotingService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -30,12 +30,12 @@ import org.junit.jupiter.api.Test;
 class BackfillIT {
     private static final String TITLE = "Fund the harbour library";
 
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
+    FakeProposalService proposals;
+    FakeVotingService voting;
     @Inject MockMailbox mailbox;
     @Inject Primary primary;
-    @Inject ProposalBackfill proposals;
+    @Inject ProposalBackfill backfill;
 
     private final UUID id = UUID.randomUUID();
     private final UUID author = UUID.randomUUID();
@@ -43,22 +43,21 @@ class BackfillIT {
     private final UUID gone = UUID.randomUUID();
     private final List<UUID> voters = Stream.generate(UUID::randomUUID).limit(3).toList();
     private FakeSpace space;
-    private Events events;
+    private final Events events = new Events();
 
     @BeforeEach
     void anOldSpace() {
-        events = new Events(backing);
         space = users.aSpace();
         Stream.concat(voters.stream(), Stream.of(gone))
                 .forEach(voter -> space.add(voter, "MEMBER", BigInteger.ONE));
-        platform.history().member(space.id(), owner, "OWNER", true);
-        platform.history().member(space.id(), gone, "MEMBER", false);
-        platform.missingVoters(id, Stream.concat(voters.stream(), Stream.of(gone)).toList());
+        users.people().inRoster(space.id(), owner, "OWNER", true);
+        users.people().inRoster(space.id(), gone, "MEMBER", false);
+        voting.missingVoters(id, Stream.concat(voters.stream(), Stream.of(gone)).toList());
     }
 
     @Test
     void aVoteThatBeginsAfterTheInstallationIsToldFromItsStartToItsResult() {
-        platform.history().vote(id, space.id(), author, TITLE, null, Events.inHours(12));
+        proposals.vote(id, space.id(), author, TITLE, null, Events.inHours(12));
 
         events.started(id, space.id(), Events.now());
         for (UUID voter : voters) {
@@ -76,7 +75,7 @@ class BackfillIT {
     void theVotersOfARunningVoteAreRemindedButNotToldThatItBegan() {
         Instant startedAt = Events.now().minus(Duration.ofDays(3));
         // The reminder is due now.
-        platform.history().vote(id, space.id(), author, TITLE, startedAt, Events.inHours(24));
+        proposals.vote(id, space.id(), author, TITLE, startedAt, Events.inHours(24));
 
         readRunningVotes();
 
@@ -93,7 +92,7 @@ class BackfillIT {
     @Test
     void aMailThatWasRequestedBeforeTheInstallationIsSent() {
         UUID link = UUID.randomUUID();
-        platform.link(link, "OPEN");
+        users.links().link(link, "OPEN");
         String address = link + "@people.example";
 
         events.mailRequested(
@@ -106,7 +105,7 @@ class BackfillIT {
 
     @Test
     void thoseWhoRunTheSpaceAreToldOfWhatIsNewAndNotOfWhatIsOld() {
-        platform.history().vote(id, space.id(), author, TITLE, null, Events.inHours(12));
+        proposals.vote(id, space.id(), author, TITLE, null, Events.inHours(12));
 
         events.reported(id, space.id(), gone, Events.now().minus(Duration.ofDays(400)));
         events.reported(id, space.id(), author, Events.now());
@@ -136,7 +135,7 @@ class BackfillIT {
         primary.call(connection ->
                 Sql.of("UPDATE installation SET votes_read = FALSE, votes_read_until = NULL")
                         .update(connection));
-        while (proposals.readRunning()) {
+        while (backfill.readRunning()) {
             // Repeat until everything is read.
         }
     }

@@ -2,7 +2,6 @@ package com.rechain.dao.notification.facts.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.test.junit.QuarkusTest;
@@ -17,14 +16,13 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class SpaceTimeZonesIT {
-    BackingServices backing;
     @Inject SpaceTimeZones clocks;
 
     private final UUID space = UUID.randomUUID();
 
     @Test
     void theNewestVersionOfTheSettingsCounts() {
-        Events events = new Events(backing);
+        Events events = new Events();
         events.endsVotesIn(space, 2, "Asia/Tokyo");
         events.endsVotesIn(space, 1, "Europe/Vienna");
         awaitZone("Asia/Tokyo");

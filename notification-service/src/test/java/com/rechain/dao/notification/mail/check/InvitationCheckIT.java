@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -32,8 +30,6 @@ import org.junit.jupiter.api.Test;
 class InvitationCheckIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
     @Inject MockMailbox mailbox;
     @Inject Primary primary;
@@ -43,7 +39,7 @@ class InvitationCheckIT {
     private UUID ada;
     private Inbox inbox;
     private String address;
-    private Events events;
+    private final Events events = new Events();
     private SentMails sent;
     private final UUID mailboxId = UUID.randomUUID();
 
@@ -53,9 +49,8 @@ class InvitationCheckIT {
         space = known.id();
         ada = known.aMember(1);
         inbox = new Inbox(ada);
-        address = platform.reach(ada, "en", "Ada");
+        address = users.people().reach(ada, "en", "Ada");
         sent = new SentMails(mailbox);
-        events = new Events(backing);
         events.spaceCreated(space, owner, "Harbour");
     }
 
@@ -91,7 +86,7 @@ class InvitationCheckIT {
         invitesAddress(ada);
         clicksOnce(sent.await(address, "Invitation"));
         UUID byHandle = UUID.randomUUID();
-        platform.invitationLink(byHandle, space, ada, mailboxId);
+        users.links().invitationLink(byHandle, space, ada, mailboxId);
 
         events.invited(space, ada, owner, "", byHandle);
         UUID byAddress = invitesAddress(ada);
@@ -114,13 +109,13 @@ class InvitationCheckIT {
 
     private UUID invitesAddress(UUID accountId) {
         UUID link = UUID.randomUUID();
-        platform.invitationLink(link, space, accountId, mailboxId);
+        users.links().invitationLink(link, space, accountId, mailboxId);
         events.mailRequested("ACCEPT_INVITATION", link, address, "en");
         return link;
     }
 
     private void awaitUnsubscribed(UUID link) {
-        await().atMost(LIMIT).until(() -> platform.facts().reports(link).contains("UNSUBSCRIBED"));
+        await().atMost(LIMIT).until(() -> users.links().reports(link).contains("UNSUBSCRIBED"));
     }
 
     private static void clicksOnce(Mail mail) {

@@ -3,18 +3,19 @@ package com.rechain.dao.notification.mail.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.LaterEvents;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakePeople;
+import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.FakeVotingService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -29,15 +30,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What has changed between the news and its mail is not mailed. */
+/** Tests that news is not mailed once it is outdated. */
 @QuarkusTest
 @SkippedInContainers
 class NotificationCheckIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
+    FakeProposalService proposals;
+    FakeVotingService voting;
     @Inject MockMailbox mailbox;
     @Inject Primary primary;
 
@@ -46,7 +47,7 @@ class NotificationCheckIT {
     private UUID ada;
     private Inbox inbox;
     private String address;
-    private Events events;
+    private final Events events = new Events();
     private SentMails sent;
     private LaterEvents later;
 
@@ -56,11 +57,10 @@ class NotificationCheckIT {
         space = known.id();
         ada = known.aMember(1);
         inbox = new Inbox(ada);
-        address = platform.reach(ada, "en", "Ada");
+        address = users.people().reach(ada, "en", "Ada");
         sent = new SentMails(mailbox);
-        events = new Events(backing);
         events.spaceCreated(space, owner, "Harbour");
-        later = new LaterEvents(backing, space);
+        later = new LaterEvents(space);
         inbox.wantsMail("DAILY", NotificationKind.values());
         events.membership(space, ada, "ADMIN", "ACTIVE");
         // The next event of the space shows that these have been applied.
@@ -73,7 +73,7 @@ class NotificationCheckIT {
         opens("Buy new oars", List.of(ada));
         inbox.awaitOne("VOTE_OPENED");
 
-        platform.present().standing(ada, Map.of("banned", true));
+        users.people().standing(ada, Map.of("banned", true));
         events.membership(space, ada, "ADMIN", "LEFT");
         later.banned(ada, owner);
         later.renamed("Merger talks");
@@ -94,7 +94,7 @@ class NotificationCheckIT {
         opens("A new roof", List.of(ada));
         inbox.await("VOTE_OPENED", 2);
 
-        platform.missingVoters(voted, List.of());
+        voting.missingVoters(voted, List.of());
 
         assertThat(summary("A new roof")).doesNotContain("Buy new oars");
     }
@@ -115,7 +115,7 @@ class NotificationCheckIT {
         inbox.await("DELEGATION", 2);
         inbox.awaitOne("REPLY");
 
-        platform.present().standing(admitted, Map.of("role", "MEMBER"));
+        users.people().standing(admitted, Map.of("role", "MEMBER"));
 
         assertThat(summary(""))
                 .contains("Still open", "A proxy from", "has replied")
@@ -128,7 +128,7 @@ class NotificationCheckIT {
         later.moderated("MEMBER_MUTED", ada);
         inbox.await("MODERATION", 2);
 
-        platform.present().mute(space, ada);
+        proposals.mute(space, ada);
 
         assertThat(summary("You cannot comment")).doesNotContain("comment again");
     }
@@ -147,16 +147,16 @@ class NotificationCheckIT {
     @Test
     void aMailWaitsWhileItCannotBeCheckedAndIsCheckedAtEachTry() {
         UUID ben = UUID.randomUUID();
-        String bens = platform.reach(ben, "en", "Ben");
+        String bens = users.people().reach(ben, "en", "Ben");
         inbox.wantsMail("AT_ONCE", NotificationKind.values());
-        platform.present().failsFor(space, true);
+        users.people().standingsFail(space, true);
         try {
             opens("Buy new oars", List.of(ada, ben));
-            await().atMost(LIMIT).until(() -> platform.present().questions(space) >= 2);
+            await().atMost(LIMIT).until(() -> users.people().standingRequests(space) >= 2);
             assertThat(mailbox.getMailsSentTo(address)).isEmpty();
-            platform.present().standing(ben, Map.of("seesSpace", true));
+            users.people().standing(ben, Map.of("seesSpace", true));
         } finally {
-            platform.present().failsFor(space, false);
+            users.people().standingsFail(space, false);
         }
 
         sent.await(address, "Buy new oars");
@@ -168,12 +168,12 @@ class NotificationCheckIT {
     void theReadersOfABatchAreCheckedTogether() {
         List<UUID> delegates = Stream.generate(UUID::randomUUID).limit(8).toList();
         List<String> addresses =
-                delegates.stream().map(id -> platform.reach(id, "en", "Ben")).toList();
+                delegates.stream().map(id -> users.people().reach(id, "en", "Ben")).toList();
 
         events.delegated(space, owner, delegates);
 
         addresses.forEach(one -> sent.await(one, "has given you a proxy"));
-        assertThat(platform.present().questions(space)).isEqualTo(1);
+        assertThat(users.people().standingRequests(space)).isEqualTo(1);
     }
 
     @Test
@@ -193,7 +193,7 @@ class NotificationCheckIT {
         UUID proposal = opens("Buy new oars", List.of());
         inbox.wantsMail(replies, NotificationKind.REPLY);
 
-        later.replied(proposal, mentioning(), ada, List.of(FakePlatform.handleOf(ada)));
+        later.replied(proposal, mentioning(), ada, List.of(FakePeople.handleOf(ada)));
 
         sent.await(address, "has mentioned you");
         assertThat(inbox.of("REPLY")).hasSize(1);
@@ -205,7 +205,7 @@ class NotificationCheckIT {
         UUID proposal = opens("Buy new oars", List.of());
         UUID comment = mentioning();
         UUID other = mentioning();
-        List<String> handles = List.of(FakePlatform.handleOf(ada));
+        List<String> handles = List.of(FakePeople.handleOf(ada));
 
         later.mentionsAdded(proposal, comment, handles);
         later.mentionsAdded(proposal, comment, handles);
@@ -219,15 +219,14 @@ class NotificationCheckIT {
     /** A comment that mentions Ada. */
     private UUID mentioning() {
         UUID comment = UUID.randomUUID();
-        platform.name(ada, FakePlatform.handleOf(ada));
-        platform.present()
-                .comment(comment, Map.of("mentions", List.of(FakePlatform.handleOf(ada))));
+        users.people().name(ada, FakePeople.handleOf(ada));
+        proposals.comment(comment, Map.of("mentions", List.of(FakePeople.handleOf(ada))));
         return comment;
     }
 
     private UUID opens(String title, List<UUID> voters) {
         UUID id = UUID.randomUUID();
-        platform.missingVoters(id, voters);
+        voting.missingVoters(id, voters);
         events.published(id, space, owner, title, Events.inHours(12));
         events.started(id, space, Events.now());
         return id;

@@ -166,7 +166,7 @@ class SmtpOAuthTest {
     /** Ends the open sessions. Other tokens are refused in two steps, as Gmail does it. */
     private void acceptOnly(String token) {
         smtp.stop();
-        smtp.start();
+        smtp.listen();
         smtp.follow(command ->
                 switch (command.split(" ", 2)[0]) {
                     case "EHLO" -> "250-mail.example\r\n250 AUTH LOGIN PLAIN XOAUTH2";

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
@@ -26,10 +25,10 @@ import org.junit.jupiter.api.Test;
 class PreferencesIT {
     private static final String PATH = Inbox.PATH + "/preferences";
 
-    BackingServices backing;
-    FakePlatform platform;
+    FakeUserService users;
     @Inject MockMailbox mailbox;
 
+    private final Events events = new Events();
     private final Inbox ada = new Inbox(UUID.randomUUID());
     private final UUID owner = UUID.randomUUID();
 
@@ -48,7 +47,6 @@ class PreferencesIT {
     void aSpaceCanBeAnExceptionFromTheRule() {
         UUID quiet = UUID.randomUUID();
         UUID usual = UUID.randomUUID();
-        Events events = new Events(backing);
         events.spaceCreated(quiet, owner, "Quiet");
         events.spaceCreated(usual, owner, "Usual");
         put(
@@ -68,8 +66,7 @@ class PreferencesIT {
     @Test
     void aDailySummaryIsNotShownOrMailedAtOnce() {
         UUID space = UUID.randomUUID();
-        String address = platform.reach(ada.userId(), "en", "Ada");
-        Events events = new Events(backing);
+        String address = users.people().reach(ada.userId(), "en", "Ada");
         events.spaceCreated(space, owner, "Harbour");
         put("*", List.of(preference("INVITED", null, "DAILY", "DAILY"))).statusCode(200);
 

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -33,8 +32,7 @@ class DailySummaryIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final ZoneId VIENNA = ZoneId.of("Europe/Vienna");
 
-    BackingServices backing;
-    FakePlatform platform;
+    FakeUserService users;
     @Inject Primary primary;
     @Inject MockMailbox mailbox;
 
@@ -45,12 +43,11 @@ class DailySummaryIT {
     private final UUID owner = UUID.randomUUID();
     private final UUID space = UUID.randomUUID();
     private String address;
-    private Events events;
+    private final Events events = new Events();
 
     @BeforeEach
     void aPersonInVienna() {
-        address = platform.reach(ada.userId(), "en", "Ada");
-        events = new Events(backing);
+        address = users.people().reach(ada.userId(), "en", "Ada");
         events.spaceCreated(space, owner, "Harbour");
     }
 

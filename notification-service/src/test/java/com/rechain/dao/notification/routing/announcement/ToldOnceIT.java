@@ -2,14 +2,13 @@ package com.rechain.dao.notification.routing.announcement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.facts.recipient.RecipientPage;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.FakeVotingService;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.math.BigInteger;
@@ -32,16 +31,15 @@ class ToldOnceIT {
     private static final int STEPS = 12;
     private static final int PAGE = 2;
 
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
+    FakeVotingService voting;
     @Inject Announcements announcements;
 
     private final UUID id = UUID.randomUUID();
     private final UUID author = UUID.randomUUID();
     private List<UUID> voters;
     private FakeSpace space;
-    private Events events;
+    private final Events events = new Events();
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
@@ -82,10 +80,9 @@ class ToldOnceIT {
                         .mapToObj(_ -> UUID.randomUUID())
                         .sorted(Comparator.comparing(UUID::toString))
                         .toList();
-        events = new Events(backing);
         space = users.aSpace();
         voters.forEach(voter -> space.add(voter, "MEMBER", BigInteger.ONE));
-        platform.missingVoters(id, voters);
+        voting.missingVoters(id, voters);
         events.spaceCreated(space.id(), author, "Harbour");
         events.published(id, space.id(), author, "Paint the boathouse", Events.inHours(30));
     }

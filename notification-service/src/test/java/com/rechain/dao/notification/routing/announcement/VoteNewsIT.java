@@ -3,17 +3,16 @@ package com.rechain.dao.notification.routing.announcement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.VotePhase;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.FakeVotingService;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -28,16 +27,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What voters are told of a vote, from its start to its result. */
+/** Tests what voters are told of a vote, from its start to its result. */
 @QuarkusTest
 @SkippedInContainers
 class VoteNewsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TITLE = "Fund the harbour library";
 
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
+    FakeVotingService voting;
     @Inject Proposals proposals;
     @Inject MockMailbox mailbox;
 
@@ -46,14 +44,13 @@ class VoteNewsIT {
     // More than two pages.
     private final List<UUID> voters = Stream.generate(UUID::randomUUID).limit(5).toList();
     private FakeSpace space;
-    private Events events;
+    private final Events events = new Events();
 
     @BeforeEach
     void aSpaceWithVoters() {
-        events = new Events(backing);
         space = users.aSpace();
         voters.forEach(voter -> space.add(voter, "MEMBER", BigInteger.ONE));
-        platform.missingVoters(id, voters);
+        voting.missingVoters(id, voters);
         events.spaceCreated(space.id(), author, space.name());
     }
 
@@ -80,8 +77,8 @@ class VoteNewsIT {
 
     @Test
     void thoseWhoHaveVotedAreToldOnceOfEachWithdrawalSinceTheStart() {
-        platform.missingVoters(id, List.of());
-        String address = platform.reach(voters.getFirst(), "en", "Ada");
+        voting.missingVoters(id, List.of());
+        String address = users.people().reach(voters.getFirst(), "en", "Ada");
         events.published(id, space.id(), author, TITLE, Events.inHours(12));
         events.started(id, space.id(), Events.now());
 
@@ -101,7 +98,7 @@ class VoteNewsIT {
 
     @Test
     void theMailsAboutAVoteLeadToItsPageInTheWebApp() {
-        String address = platform.reach(voters.getFirst(), "en", "Ada");
+        String address = users.people().reach(voters.getFirst(), "en", "Ada");
         String page = "https://dao.example/p/" + id;
 
         events.published(id, space.id(), author, TITLE, Events.inHours(12));
@@ -120,7 +117,7 @@ class VoteNewsIT {
 
     @Test
     void thoseWhoHaveNotVotedAreRemindedOnceADayBeforeTheEnd() {
-        platform.missingVoters(id, voters.subList(0, 3));
+        voting.missingVoters(id, voters.subList(0, 3));
         events.published(id, space.id(), author, TITLE, Events.inHours(48));
         events.started(id, space.id(), Events.inHours(-96));
         events.extended(id, space.id(), Events.inHours(24).minusSeconds(1));
@@ -153,8 +150,7 @@ class VoteNewsIT {
     @Test
     void theResultGoesToTheElectorateOfTheVoteAndNotToTheMembersAtItsStart() {
         UUID lateInvitee = UUID.randomUUID();
-        platform.facts()
-                .voting(id, "voters", "{\"voters\":[\"%s\"],\"next\":null}".formatted(lateInvitee));
+        voting.answer(id, "voters", "{\"voters\":[\"%s\"],\"next\":null}".formatted(lateInvitee));
         events.published(id, space.id(), author, TITLE, Events.inHours(12));
         events.started(id, space.id(), Events.now());
 
@@ -178,7 +174,7 @@ class VoteNewsIT {
 
     @Test
     void aVoteThatIsCanceledMeanwhileIsNotAnnounced() {
-        platform.votingIsAway(true);
+        voting.goAway();
         try {
             events.published(id, space.id(), author, TITLE, Events.inHours(30));
             events.started(id, space.id(), Events.now());
@@ -186,7 +182,7 @@ class VoteNewsIT {
             events.canceled(id, space.id(), voters.getFirst(), "The roof is already paid for.");
             await().atMost(LIMIT).until(() -> known().phase() == VotePhase.OVER);
         } finally {
-            platform.votingIsAway(false);
+            voting.comeBack();
         }
 
         for (UUID voter : voters) {

@@ -5,9 +5,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -20,23 +18,20 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What single people are told, and how they read it. */
+/** Tests what single people are told, and how they read it. */
 @QuarkusTest
 @SkippedInContainers
 class PersonalNewsIT {
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
 
     private final UUID ada = UUID.randomUUID();
     private final UUID ben = UUID.randomUUID();
     private final UUID owner = UUID.randomUUID();
     private FakeSpace space;
-    private Events events;
+    private final Events events = new Events();
 
     @BeforeEach
     void aSpace() {
-        events = new Events(backing);
         space = users.aSpace();
         events.spaceCreated(space.id(), owner, "Harbour");
     }
@@ -110,9 +105,9 @@ class PersonalNewsIT {
         UUID carl = space.aMember(1);
         UUID stranger = UUID.randomUUID();
         UUID parent = space.aMember(1);
-        platform.name(carl, "carl");
-        platform.name(parent, "parent");
-        platform.name(stranger, "stranger");
+        users.people().name(carl, "carl");
+        users.people().name(parent, "parent");
+        users.people().name(stranger, "stranger");
         events.published(proposal, space.id(), owner, "Paint the boathouse", Events.inHours(5));
 
         events.commented(

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.contains;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -15,6 +13,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.FakeVotingService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -29,9 +28,8 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class InviteeMailIT {
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
+    FakeVotingService voting;
     @Inject MockMailbox mailbox;
     @Inject Primary primary;
 
@@ -40,23 +38,22 @@ class InviteeMailIT {
     private final UUID link = UUID.randomUUID();
     private FakeSpace space;
     private Inbox admin;
-    private Events events;
+    private final Events events = new Events();
     private SentMails sent;
     private String address;
 
     @BeforeEach
     void aVoteWithOneInvitee() {
-        events = new Events(backing);
         sent = new SentMails(mailbox);
         space = users.aSpace("PRIVATE");
         admin = new Inbox(space.aMember("ADMIN", 1));
         address = space.invitations().reach(invitation, "Ines", link);
-        platform.invitationLink(link, space.id(), null, UUID.randomUUID());
+        users.links().invitationLink(link, space.id(), null, UUID.randomUUID());
         String page =
                 "{\"voters\":[],\"invitees\":[{\"id\":\"%s\",\"invitationId\":\"%s\"}]}"
                         .formatted(UUID.randomUUID(), invitation);
-        platform.facts().voting(id, "missing-voters", page);
-        platform.facts().voting(id, "voters", page);
+        voting.answer(id, "missing-voters", page);
+        voting.answer(id, "voters", page);
         events.published(id, space.id(), admin.userId(), "A new roof", Events.inHours(48));
         events.started(id, space.id(), Events.now());
         sent.await(address, "Vote now: A new roof");

@@ -9,17 +9,17 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.notification.support.FakePlatform;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.FakeVotingService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -32,15 +32,15 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What admins see of a running vote, and how they remind those who have not voted. */
+/** Tests what admins see of a running vote, and how they remind those who have not voted. */
 @QuarkusTest
 @SkippedInContainers
 class TurnoutIT {
     private static final String TURNOUT = "/api/v1/proposals/{id}/turnout";
 
-    BackingServices backing;
-    FakePlatform platform;
     FakeUserService users;
+    FakeProposalService proposals;
+    FakeVotingService voting;
     @Inject MockMailbox mailbox;
     @Inject Primary primary;
 
@@ -48,21 +48,19 @@ class TurnoutIT {
     private FakeSpace space;
     private Inbox admin;
     private UUID ada;
-    private Events events;
+    private final Events events = new Events();
 
     @BeforeEach
     void aRunningVoteInAPrivateSpace() {
-        events = new Events(backing);
         space = users.aSpace("PRIVATE");
         admin = new Inbox(space.aMember("ADMIN", 1));
         ada = space.aMember(1);
-        platform.reach(admin.userId(), "en", "Olga");
-        platform.missingVoters(id, List.of(ada));
-        platform.facts()
-                .voting(
-                        id,
-                        "turnout",
-                        "{\"voters\":4,\"totalWeight\":\"9\",\"ballots\":1,\"castWeight\":\"5\"}");
+        users.people().reach(admin.userId(), "en", "Olga");
+        voting.missingVoters(id, List.of(ada));
+        voting.answer(
+                id,
+                "turnout",
+                "{\"voters\":4,\"totalWeight\":\"9\",\"ballots\":1,\"castWeight\":\"5\"}");
         events.published(id, space.id(), admin.userId(), "A new roof", Events.inHours(48));
         events.started(id, space.id(), Events.now());
         new Inbox(ada).awaitOne("VOTE_OPENED");
@@ -71,8 +69,8 @@ class TurnoutIT {
     @Test
     void adminsSeeTheTurnoutAndWhoHasNotVoted() {
         UUID noAccount = new UUID(-1, -2);
-        platform.reach(ada, "en", "Ada");
-        platform.missingVoters(id, List.of(ada, noAccount));
+        users.people().reach(ada, "en", "Ada");
+        voting.missingVoters(id, List.of(ada, noAccount));
 
         admin.request()
                 .get(TURNOUT, id)
@@ -106,9 +104,9 @@ class TurnoutIT {
     void aRepresentedMemberLearnsOfTheVoteButIsNeitherMissingNorReminded() {
         UUID dieter = space.aMember(1);
         UUID vote = UUID.randomUUID();
-        String address = platform.reach(dieter, "en", "Dieter");
-        platform.missingVoters(vote, List.of(ada, dieter));
-        platform.represented(dieter);
+        String address = users.people().reach(dieter, "en", "Dieter");
+        voting.missingVoters(vote, List.of(ada, dieter));
+        voting.represented(dieter);
         events.published(vote, space.id(), admin.userId(), "A new door", Events.inHours(48));
         events.started(vote, space.id(), Events.now());
         new SentMails(mailbox).await(address, "Vote now");
@@ -125,8 +123,8 @@ class TurnoutIT {
 
     @Test
     void anAdminRemindsAtMostOnceInFourHours() {
-        String address = platform.reach(ada, "en", "Ada");
-        platform.facts().ballotLinks(id, 200);
+        String address = users.people().reach(ada, "en", "Ada");
+        users.links().ballotLinks(id, 200);
 
         remind().statusCode(202);
         remind().statusCode(429).header("Retry-After", notNullValue());
@@ -170,7 +168,7 @@ class TurnoutIT {
     void readersOfSummariesAreRemindedADayBeforeTheEndAndTheOthersLater() {
         UUID reader = space.aMember(1);
         new Inbox(reader).wantsMail("DAILY", NotificationKind.VOTE_ENDS_SOON);
-        platform.missingVoters(id, List.of(ada, reader));
+        voting.missingVoters(id, List.of(ada, reader));
 
         hoursAreLeftOf48(23);
         new Inbox(reader).awaitOne("VOTE_ENDS_SOON");
@@ -213,7 +211,7 @@ class TurnoutIT {
     @Test
     void beforeAndAfterTheVoteThereAreNoReminders() {
         UUID scheduled = UUID.randomUUID();
-        platform.history().vote(scheduled, space.id(), ada, "Later", null, Events.inHours(99));
+        proposals.vote(scheduled, space.id(), ada, "Later", null, Events.inHours(99));
         events.concluded(id, space.id(), "DEFEATED");
         new Inbox(ada).awaitOne("RESULT");
 
@@ -225,11 +223,11 @@ class TurnoutIT {
 
     @Test
     void withoutVotingServiceTheListIsUnavailable() {
-        platform.votingIsAway(true);
+        voting.goAway();
         try {
             admin.request().get(TURNOUT + "/missing-voters", id).then().statusCode(503);
         } finally {
-            platform.votingIsAway(false);
+            voting.comeBack();
         }
     }
 

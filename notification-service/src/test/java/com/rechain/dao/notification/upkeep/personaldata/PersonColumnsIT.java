@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class PersonColumnsIT {
-    /** What this service knows from the events of others, which have it in the archive. */
+    /** Columns copied from the events of other services, which put them in the archive. */
     private static final Set<String> COPIES =
             Set.of(
                     "announcement.actor_id",

@@ -38,12 +38,11 @@ class PersonalDataIT {
     private final UUID owner = UUID.randomUUID();
     private final String name = "ada-" + ada.toString().substring(24);
     private final String address = name + "@example.org";
-    private Events events;
+    private final Events events = new Events();
     private FakeSpace space;
 
     @BeforeEach
     void aSpace() {
-        events = new Events(backing);
         space = users.aSpace();
         events.spaceCreated(space.id(), owner, "Harbour");
     }

@@ -48,6 +48,7 @@ class ModeratedFilesIT {
     BackingServices backing;
     @Inject ObjectMapper json;
 
+    private final FakeServiceEvents events = new FakeServiceEvents();
     private final FileKey roof = SampleKeys.picture();
     private final FileKey neighbour = SampleKeys.picture();
     private FakeSpace space;
@@ -105,8 +106,7 @@ class ModeratedFilesIT {
 
     @Test
     void theLogSaysWhichFileWasRemoved() {
-        new FakeServiceEvents(backing)
-                .fileRemoved(neighbour, space.id(), moderator, "It shows a neighbour.");
+        events.fileRemoved(neighbour, space.id(), moderator, "It shows a neighbour.");
 
         await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(() ->
@@ -127,7 +127,7 @@ class ModeratedFilesIT {
         publish(author, published);
         proposes(author, neighbour);
 
-        new FakeServiceEvents(backing).fileRemoved(neighbour, space.id(), moderator, "Outdated.");
+        events.fileRemoved(neighbour, space.id(), moderator, "Outdated.");
 
         await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(() ->

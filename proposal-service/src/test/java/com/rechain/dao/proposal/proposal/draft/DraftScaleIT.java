@@ -35,6 +35,7 @@ class DraftScaleIT {
     BackingServices backing;
     FakeUserService users;
 
+    private final FakeServiceEvents voting = new FakeServiceEvents();
     private FakeSpace space;
     private UUID author;
 
@@ -58,16 +59,15 @@ class DraftScaleIT {
                                 Map.of("proposing", Map.of("threshold", "5")))));
         UUID id = created(author, draft);
 
-        new FakeServiceEvents(backing)
-                .send(
-                        "user-events",
-                        Ids.next(),
-                        "space.settings-changed.v1",
-                        space.id(),
-                        """
-                        {"spaceId":"%s","slug":"%s","name":"A space","visibility":"PUBLIC","version":1,"weightDecimals":2,"changedAt":"%s"}\
-                        """
-                                .formatted(space.id(), space.name(), Instant.now()));
+        voting.send(
+                "user-events",
+                Ids.next(),
+                "space.settings-changed.v1",
+                space.id(),
+                """
+                {"spaceId":"%s","slug":"%s","name":"A space","visibility":"PUBLIC","version":1,"weightDecimals":2,"changedAt":"%s"}\
+                """
+                        .formatted(space.id(), space.name(), Instant.now()));
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(
                         () -> read(author, id, now()).body("rules.quorum.amount", equalTo("1250")));
@@ -147,7 +147,6 @@ class DraftScaleIT {
         int number = publish(author, fixed).extract().path("number");
         assertThat(waiting()).containsExactly(number);
 
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         voting.send(
                 "voting-events",
                 Ids.next(),

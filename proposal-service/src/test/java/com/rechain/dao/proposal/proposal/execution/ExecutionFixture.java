@@ -9,7 +9,6 @@ import static io.restassured.RestAssured.given;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.test.fake.FakeSpace;
 import io.restassured.response.ValidatableResponse;
@@ -22,7 +21,7 @@ import java.util.UUID;
 import org.awaitility.core.ConditionFactory;
 
 /** Creates proposals that have succeeded, and reads the state of their execution. */
-record ExecutionFixture(BackingServices backing) {
+final class ExecutionFixture {
     private static final String SETTINGS =
             """
             {"proposing":{"role":"MEMBER","actionsRole":"MEMBER","threshold":"0"},"signOffs":{"count":0,"role":"MEMBER"},\
@@ -43,7 +42,7 @@ record ExecutionFixture(BackingServices backing) {
 
     /** Makes a published proposal succeed. Returns when its result was certified. */
     Instant conclude(FakeSpace space, UUID id) {
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
+        FakeServiceEvents voting = new FakeServiceEvents();
         Instant at = Instant.now().truncatedTo(ChronoUnit.MICROS);
         voting.electorateReady(id, space.id(), at);
         voting.certified(id, space.id(), "SUCCEEDED", at);

@@ -55,12 +55,11 @@ class ExecutionIT {
     FakeUserService users;
     @Inject ExecutionScheduler scheduler;
 
-    private ExecutionFixture executions;
+    private final ExecutionFixture executions = new ExecutionFixture();
     private WebhookReceiver receiver;
 
     @BeforeEach
     void listen() {
-        executions = new ExecutionFixture(backing);
         receiver = new WebhookReceiver();
     }
 

@@ -16,7 +16,6 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.proposal.proposal.execution.ExecutionService.Claim;
 import com.rechain.dao.proposal.proposal.execution.attempt.ActionResult;
@@ -45,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LeaseIT {
     private static final Duration LEASE = Duration.ofMinutes(1);
 
-    BackingServices backing;
     FakeUserService users;
     @Inject ExecutionService executions;
     @Inject MovableClock clock;
@@ -212,7 +210,7 @@ class LeaseIT {
         draft.put("actions", List.of(actions));
         UUID id = created(author, draft);
         publish(author, id);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
+        FakeServiceEvents voting = new FakeServiceEvents();
         Instant at = Instant.now().truncatedTo(ChronoUnit.MICROS);
         voting.electorateReady(id, space.id(), at);
         voting.certified(id, space.id(), "SUCCEEDED", at);

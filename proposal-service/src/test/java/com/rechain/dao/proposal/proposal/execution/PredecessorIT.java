@@ -11,7 +11,6 @@ import static com.rechain.dao.proposal.proposal.execution.ExecutionFixture.note;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -28,15 +27,13 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class PredecessorIT {
-    BackingServices backing;
     FakeUserService users;
 
-    private ExecutionFixture executions;
+    private final ExecutionFixture executions = new ExecutionFixture();
     private WebhookReceiver receiver;
 
     @BeforeEach
     void listen() {
-        executions = new ExecutionFixture(backing);
         receiver = new WebhookReceiver();
     }
 

@@ -39,12 +39,11 @@ class WebhookActionIT {
     BackingServices backing;
     FakeUserService users;
 
-    private ExecutionFixture executions;
+    private final ExecutionFixture executions = new ExecutionFixture();
     private WebhookReceiver receiver;
 
     @BeforeEach
     void listen() {
-        executions = new ExecutionFixture(backing);
         receiver = new WebhookReceiver();
     }
 

@@ -12,7 +12,6 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -25,7 +24,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The state of a proposal and of its list entry at every boundary, and a microsecond around it. */
@@ -37,14 +35,10 @@ class BoundaryIT {
             "timelock":{"challengeSeconds":100,"minDelaySeconds":100,"graceSeconds":100,"vetoRoles":["GUARDIAN"]}}\
             """;
 
-    BackingServices backing;
     FakeUserService users;
     @Inject MovableClock clock;
 
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
-    }
+    private final FakeServiceEvents voting = new FakeServiceEvents();
 
     @Test
     void theWindowOpensAndClosesOnTheMicrosecond() {
@@ -57,7 +51,7 @@ class BoundaryIT {
         draft.put("endsAt", endsAt.toString());
         UUID id = created(author, draft);
         publish(author, id);
-        new FakeServiceEvents(backing).electorateReady(id, space.id(), micros());
+        voting.electorateReady(id, space.id(), micros());
         await().atMost(Duration.ofSeconds(60))
                 .until(() ->
                         given().header("Freshness-Token", now())
@@ -84,7 +78,6 @@ class BoundaryIT {
         UUID id = created(author, draft);
         publish(author, id);
         Instant certifiedAt = micros();
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         voting.electorateReady(id, space.id(), certifiedAt);
         voting.certified(id, space.id(), "SUCCEEDED", certifiedAt);
         await().atMost(Duration.ofSeconds(60)).until(() -> "CHALLENGE".equals(state(id)));

@@ -43,12 +43,13 @@ class LifecycleIT {
     BackingServices backing;
     FakeUserService users;
 
+    private final FakeServiceEvents voting = new FakeServiceEvents();
+
     @Test
     void aProposalGoesAllTheWayFromDraftToOutcome() {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);
         UUID id = aDraft(space.id(), author);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
 
         publish(author, id)
                 .header("ETag", equalTo("\"1-pending\""))
@@ -83,7 +84,6 @@ class LifecycleIT {
         Map<String, Object> draft = choiceDraft(space.id());
         draft.put("rules", Map.of("visibility", "HIDDEN_UNTIL_CLOSE"));
         UUID id = created(author, draft);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         publish(author, id);
         voting.electorateReady(id, space.id(), Instant.now().truncatedTo(ChronoUnit.MICROS));
         voting.certified(id, space.id(), "NO_QUORUM", Instant.now().truncatedTo(ChronoUnit.MICROS));
@@ -146,8 +146,7 @@ class LifecycleIT {
                 .body("state", equalTo("PENDING"))
                 .body("startsAt", equalTo(startsAt.toString()));
 
-        new FakeServiceEvents(backing)
-                .electorateReady(id, space.id(), Instant.now().truncatedTo(ChronoUnit.MICROS));
+        voting.electorateReady(id, space.id(), Instant.now().truncatedTo(ChronoUnit.MICROS));
 
         ConsumerRecord<String, String> started =
                 new KafkaProbe(backing).await("proposal-events", "proposal.started.v1", id);

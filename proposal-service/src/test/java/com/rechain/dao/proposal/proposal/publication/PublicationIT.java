@@ -57,7 +57,7 @@ class PublicationIT {
         FakeSpace space = users.aSpace();
         UUID id = aPublished(space.id(), space.aMember(5));
         String published = publication(id).asString();
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
+        FakeServiceEvents voting = new FakeServiceEvents();
         Instant now = Instant.now().truncatedTo(ChronoUnit.MICROS);
 
         voting.electorateReady(id, space.id(), now);

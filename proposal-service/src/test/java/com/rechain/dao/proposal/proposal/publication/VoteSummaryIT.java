@@ -66,7 +66,7 @@ class VoteSummaryIT {
         UUID waiting = aPublished(space.id(), space.aMember(5));
         UUID running = aPublished(space.id(), space.aMember(5));
         UUID decided = aPublished(space.id(), space.aMember(5));
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
+        FakeServiceEvents voting = new FakeServiceEvents();
         Instant now = Instant.now().truncatedTo(ChronoUnit.MICROS);
         for (UUID id : List.of(running, decided)) {
             voting.electorateReady(id, space.id(), now);

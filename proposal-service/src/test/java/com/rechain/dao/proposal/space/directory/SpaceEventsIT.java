@@ -11,7 +11,6 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.proposal.space.DirectoryLookup;
 import com.rechain.dao.proposal.space.SpaceReference;
@@ -34,9 +33,10 @@ import org.junit.jupiter.api.Test;
 class SpaceEventsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    BackingServices backing;
     FakeUserService users;
     @Inject SpaceDirectory spaces;
+
+    private final FakeServiceEvents events = new FakeServiceEvents();
 
     @Test
     void proposalsAreHiddenWhenTheirSpaceTurnsPrivate() {
@@ -46,7 +46,7 @@ class SpaceEventsIT {
         given().get(PROPOSAL, id).then().statusCode(200);
         given().get(PROPOSALS).then().body("items.id", hasItem(id.toString()));
 
-        new FakeServiceEvents(backing).spaceChanged(space.id(), "PRIVATE", 1, Instant.now());
+        events.spaceChanged(space.id(), "PRIVATE", 1, Instant.now());
 
         await().atMost(LIMIT).untilAsserted(() -> given().get(PROPOSAL, id).then().statusCode(404));
         given().get(PROPOSALS).then().statusCode(200).body("items.id", not(hasItem(id.toString())));
@@ -58,7 +58,6 @@ class SpaceEventsIT {
     void anOlderChangeNeverUndoesANewerOne() {
         UUID space = UUID.randomUUID();
         UUID unknown = UUID.randomUUID();
-        FakeServiceEvents events = new FakeServiceEvents(backing);
 
         events.spaceCreated(space, "PUBLIC", UUID.randomUUID(), Instant.now());
         events.spaceChanged(space, "PRIVATE", 3, Instant.now());

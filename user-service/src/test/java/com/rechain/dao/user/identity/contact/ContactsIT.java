@@ -4,7 +4,6 @@ import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.SkippedInContainers;
@@ -23,12 +22,12 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class ContactsIT {
-    BackingServices backing;
     @Inject Primary primary;
+
+    private final InternalApi internal = new InternalApi();
 
     @Test
     void onlyConfirmedAddressesAreTold() {
-        InternalApi internal = new InternalApi(backing.secrets().value("internal"));
         Person ada = Person.create();
         Mailbox.markConfirmed(primary, ada.handle());
         ada.sends(Map.of("locale", "de-CH", "timeZone", "Europe/Zurich"))
@@ -56,8 +55,6 @@ class ContactsIT {
 
     @Test
     void onlyServicesMayAskAndForAThousandAtMost() {
-        InternalApi internal = new InternalApi(backing.secrets().value("internal"));
-
         internal.contacts(List.of()).then().statusCode(200).body("contacts", hasSize(0));
         internal.contacts(Collections.nCopies(1_001, Ids.next())).then().statusCode(400);
         given().contentType(ContentType.JSON)

@@ -6,11 +6,8 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.ProviderStub;
@@ -22,7 +19,6 @@ import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,15 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @WithTestResource(ProviderStubResource.class)
 @SkippedInContainers
 class ProvedAddressIT {
-    BackingServices backing;
     ProviderStub provider;
-    @Inject Primary primary;
-    private Mailbox mailbox;
-
-    @BeforeEach
-    void connect() {
-        mailbox = new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
-    }
+    @Inject Mailbox mailbox;
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

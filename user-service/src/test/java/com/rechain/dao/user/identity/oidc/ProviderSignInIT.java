@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @WithTestResource(ProviderStubResource.class)
 @SkippedInContainers
 class ProviderSignInIT {
-    BackingServices backing;
     ProviderStub provider;
 
     @AfterEach
@@ -186,10 +184,7 @@ class ProviderSignInIT {
     void aSuspendedAccountCannotBeOpened() {
         Map<String, Object> claims = newPerson();
         UUID id = signedIn(claims);
-        new InternalApi(backing.secrets().value("internal"))
-                .suspend(id, "Spam")
-                .then()
-                .statusCode(204);
+        new InternalApi().suspend(id, "Spam").then().statusCode(204);
 
         ProviderVisit.of(provider, claims)
                 .finish()

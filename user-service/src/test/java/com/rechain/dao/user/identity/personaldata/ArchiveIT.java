@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeVotingService;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
@@ -43,7 +44,7 @@ class ArchiveIT {
     private static final String DATA = "/api/v1/users/me/data";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    FakeParts parts;
+    FakeVotingService voting;
     @Inject Primary primary;
 
     @TestHTTPResource("/")
@@ -168,7 +169,7 @@ class ArchiveIT {
     @Test
     void withoutOneServiceThereIsNoArchive() {
         Person ada = Person.create();
-        parts.stop("votes");
+        voting.goAway();
 
         ada.asks()
                 .get(DATA)
@@ -177,14 +178,14 @@ class ArchiveIT {
                 .body("code", equalTo("unavailable"))
                 .header("Retry-After", notNullValue());
 
-        parts.repair();
+        voting.comeBack();
         ada.asks().get(DATA).then().statusCode(200);
     }
 
     @Test
     void staleConnectionsDoNotBreakTheDownload() throws IOException {
         Person ada = Person.create();
-        parts.hangUp(4);
+        voting.hangUp(4);
 
         assertThat(unzip(ada.asks().get(DATA))).hasSize(6);
     }
@@ -192,7 +193,7 @@ class ArchiveIT {
     @Test
     void aPartThatBreaksOffBreaksTheDownload() {
         Person ada = Person.create();
-        parts.breakOff("votes");
+        voting.breakOff();
         HttpRequest request =
                 HttpRequest.newBuilder(address.resolve(DATA))
                         .header("Authorization", "Bearer " + ada.accessToken())

@@ -11,7 +11,6 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 class ProgramTokenIT {
     private static final String TOKENS = "/api/v1/users/me/tokens";
 
-    BackingServices backing;
     @Inject Primary primary;
 
     @Test
@@ -73,7 +71,7 @@ class ProgramTokenIT {
 
     @Test
     void aRevokedTokenAndItsAccessTokensEnd() {
-        InternalApi internal = new InternalApi(backing.secrets().value("internal"));
+        InternalApi internal = new InternalApi();
         Person ada = Person.create();
         Response created = creates(ada, "MANAGE");
         String id = created.path("details.id");

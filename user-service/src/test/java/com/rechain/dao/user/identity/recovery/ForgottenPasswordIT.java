@@ -8,11 +8,8 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -22,7 +19,6 @@ import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,18 +29,11 @@ import org.junit.jupiter.api.Test;
 class ForgottenPasswordIT {
     private static final String NEXT = "notes upon the memoir by Menabrea";
 
-    BackingServices backing;
-    @Inject Primary primary;
-    private Mailbox mailbox;
-
-    @BeforeEach
-    void connect() {
-        mailbox = new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
-    }
+    @Inject Mailbox mailbox;
 
     @Test
     void theLinkSetsANewPasswordAndEndsAllSessions() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         forgets(ada.email()).then().statusCode(202);
         String path = mailbox.path(ada.email(), LinkKind.RESET_PASSWORD);
 
@@ -59,7 +48,7 @@ class ForgottenPasswordIT {
 
     @Test
     void aBadPasswordIsExplainedAndTheLinkStaysOpen() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         forgets(ada.email()).then().statusCode(202);
         String path = mailbox.path(ada.email(), LinkKind.RESET_PASSWORD);
 
@@ -76,7 +65,7 @@ class ForgottenPasswordIT {
 
     @Test
     void theResponseDoesNotTellWhetherAnAccountExists() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         Person unconfirmed = Person.create();
         String nobody = Person.newHandle() + "@example.org";
 
@@ -95,7 +84,8 @@ class ForgottenPasswordIT {
 
     @Test
     void requestsAreThrottledWhetherAnAccountExistsOrNot() {
-        for (String email : List.of(confirmed().email(), Person.newHandle() + "@example.org")) {
+        for (String email :
+                List.of(mailbox.aConfirmedPerson().email(), Person.newHandle() + "@example.org")) {
             String client = Person.anAddress();
             for (int i = 0; i < 5; i++) {
                 forgets(email, client).then().statusCode(202);
@@ -110,7 +100,7 @@ class ForgottenPasswordIT {
 
     @Test
     void whoHasUsedUpTheSignInsCanSignInWithTheNewPassword() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         for (int i = 0; i < 11; i++) {
             Person.signIn(ada.email(), "not the difference engine", ada.address());
         }
@@ -125,12 +115,6 @@ class ForgottenPasswordIT {
                 .statusCode(200);
 
         Person.signIn(ada.email(), NEXT, ada.address()).then().statusCode(200);
-    }
-
-    private Person confirmed() {
-        Person person = Person.create();
-        mailbox.confirms(person);
-        return person;
     }
 
     private static Response forgets(String email) {

@@ -28,7 +28,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How people who have lost a second factor get in again, and how others do not. */
@@ -40,18 +39,12 @@ class RecoveryIT {
 
     BackingServices backing;
     @Inject Primary primary;
-    private InternalApi internal;
-    private Mailbox mailbox;
-
-    @BeforeEach
-    void connect() {
-        internal = new InternalApi(backing.secrets().value("internal"));
-        mailbox = new Mailbox(primary, internal);
-    }
+    @Inject Mailbox mailbox;
+    private final InternalApi internal = new InternalApi();
 
     @Test
     void eachRecoveryCodeWorksOnceAndItsHolderIsTold() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         List<String> codes = AuthenticatorApp.of(ada).recoveryCodes();
         assertThat(codes).doesNotHaveDuplicates();
 
@@ -90,7 +83,7 @@ class RecoveryIT {
 
     @Test
     void aForgottenPasswordDoesNotGoAroundTheSecondFactor() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         SoftAuthenticator passkey = SoftAuthenticator.of(ada);
         given().contentType(ContentType.JSON)
                 .header("X-Forwarded-For", ada.address())
@@ -110,7 +103,7 @@ class RecoveryIT {
 
     @Test
     void operatorsHelpWhoHasLostEverything() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         SoftAuthenticator.of(ada);
         AuthenticatorApp.of(ada);
 
@@ -123,7 +116,7 @@ class RecoveryIT {
 
     @Test
     void whoTakesAnAccountOverCannotLockItsHolderOut() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         SoftAuthenticator thief = new SoftAuthenticator();
         thief.registers(ada).then().statusCode(201);
         steals(ada);
@@ -135,7 +128,7 @@ class RecoveryIT {
 
     @Test
     void takingAnAddressBackKeepsTheFactorsThatWereThereBefore() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         SoftAuthenticator passkey = SoftAuthenticator.of(ada);
         for (String table : List.of("passkey", "recovery_code")) {
             primary.call(c ->
@@ -188,11 +181,5 @@ class RecoveryIT {
                         .value();
         EventContract.assertKept("mail.requested.v1", mail);
         return mail;
-    }
-
-    private Person confirmed() {
-        Person person = Person.create();
-        mailbox.confirms(person);
-        return person;
     }
 }

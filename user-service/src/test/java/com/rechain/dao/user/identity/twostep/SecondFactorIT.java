@@ -22,7 +22,6 @@ import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** After the password, people with a second factor have to show it. */
@@ -33,11 +32,6 @@ class SecondFactorIT {
 
     @Inject Primary primary;
     @Inject MovableClock clock;
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
-    }
 
     @Test
     void thePasswordAloneGivesNoSession() {

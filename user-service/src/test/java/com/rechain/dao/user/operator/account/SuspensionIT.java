@@ -144,10 +144,7 @@ class SuspensionIT {
         Person ada = Person.create();
         operator.asks().put(OPERATOR, ada.id()).then().statusCode(201);
 
-        new InternalApi(backing.secrets().value("internal"))
-                .suspend(ada.id(), "The password was stolen.")
-                .then()
-                .statusCode(204);
+        new InternalApi().suspend(ada.id(), "The password was stolen.").then().statusCode(204);
         restores(ada).then().statusCode(200);
 
         Person back = PlatformOperator.signedIn(ada.handle(), ada.email());

@@ -146,7 +146,7 @@ class ClosedSpaceIT {
 
     @Test
     void otherServicesLearnIt() {
-        InternalApi internal = new InternalApi(backing.secrets().value("internal"));
+        InternalApi internal = new InternalApi();
         internal.publishing(space, owner.id(), Instant.now(), List.of())
                 .then()
                 .body("closedReason", nullValue())

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
@@ -28,8 +27,7 @@ class SpaceLimitsIT {
     private static final String LIMITS = "/api/v1/operator/spaces/{id}/limits";
     private static final String INVITATIONS = "/api/v1/spaces/{id}/invitations";
 
-    BackingServices backing;
-
+    private final InternalApi internal = new InternalApi();
     private Person operator;
     private Person owner;
     private UUID space;
@@ -88,8 +86,7 @@ class SpaceLimitsIT {
     void proposalServiceLearnsItsLimit() {
         sets(Map.of("openProposals", 5)).then().statusCode(200);
 
-        new InternalApi(backing.secrets().value("internal"))
-                .publishing(space, owner.id(), Instant.now(), List.of())
+        internal.publishing(space, owner.id(), Instant.now(), List.of())
                 .then()
                 .body("mostOpenProposals", equalTo(5));
     }
@@ -99,8 +96,7 @@ class SpaceLimitsIT {
         Person ada = Person.create();
         owner.puts(space, ada, Map.of("weight", "41")).then().statusCode(201);
 
-        new InternalApi(backing.secrets().value("internal"))
-                .publishingInSecret(space, owner.id())
+        internal.publishingInSecret(space, owner.id())
                 .then()
                 .body("leastTotalWeight", equalTo("42"));
     }

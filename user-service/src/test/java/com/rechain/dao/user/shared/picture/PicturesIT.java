@@ -150,6 +150,6 @@ class PicturesIT {
     }
 
     private InternalApi internal() {
-        return new InternalApi(backing.secrets().value("internal"));
+        return new InternalApi();
     }
 }

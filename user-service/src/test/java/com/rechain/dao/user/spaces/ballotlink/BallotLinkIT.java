@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 
-import com.rechain.dao.devstack.backing.BackingServices;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.identity.personaldata.FakeParts;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -37,27 +37,24 @@ import org.junit.jupiter.api.Test;
  */
 @QuarkusTest
 class BallotLinkIT {
-    BackingServices backing;
-    FakeParts services;
+    FakeProposalService proposals;
     @Inject Primary primary;
+    @Inject Mailbox mailbox;
 
     private final UUID proposal = Ids.next();
-    private InternalApi internal;
-    private Mailbox mailbox;
+    private final InternalApi internal = new InternalApi();
     private Person owner;
     private Person ada;
     private UUID space;
 
     @BeforeEach
     void aMemberAndARunningVote() {
-        internal = new InternalApi(backing.secrets().value("internal"));
-        mailbox = new Mailbox(primary, internal);
         owner = Person.create();
         ada = Person.create();
         space = owner.founds("PUBLIC");
         Mailbox.markConfirmed(primary, ada.handle());
         ada.joins(space).then().statusCode(201);
-        endsIn(Duration.ofDays(3), "");
+        endsIn(Duration.ofDays(3));
     }
 
     @Test
@@ -90,7 +87,7 @@ class BallotLinkIT {
     @Test
     void staleConnectionsToProposalServiceAreNoFailure() {
         String token = token();
-        services.hangUp(4);
+        proposals.hangUp(4);
 
         open(proposal, token).then().statusCode(200);
     }
@@ -114,16 +111,16 @@ class BallotLinkIT {
     @Test
     void itEndsWithTheVote() {
         String token = token();
-        endsIn(Duration.ofMinutes(2), "");
+        endsIn(Duration.ofMinutes(2));
         assertThat(open(proposal, token).<Integer>path("expiresIn")).isBetween(1, 120);
 
-        endsIn(Duration.ofDays(1), ",\"canceledAt\":\"2026-01-01T00:00:00Z\"");
+        endsIn(Duration.ofDays(1)).put("canceledAt", "2026-01-01T00:00:00Z");
         isClosed(token, "EXPIRED");
-        endsIn(Duration.ofDays(1), ",\"concludedAt\":\"2026-01-01T00:00:00Z\"");
+        endsIn(Duration.ofDays(1)).put("concludedAt", "2026-01-01T00:00:00Z");
         isClosed(token, "EXPIRED");
-        endsIn(Duration.ofMinutes(-1), "");
+        endsIn(Duration.ofMinutes(-1));
         isClosed(token, "EXPIRED");
-        services.stop("proposals");
+        proposals.goAway();
         open(proposal, token).then().statusCode(503);
     }
 
@@ -132,7 +129,7 @@ class BallotLinkIT {
         String token = token();
         openOrResult(token).then().body("resultOnly", equalTo(false));
 
-        endsIn(Duration.ofDays(-89), "");
+        endsIn(Duration.ofDays(-89));
         Response opened = openOrResult(token);
 
         opened.then().statusCode(200).body("resultOnly", equalTo(true));
@@ -141,7 +138,7 @@ class BallotLinkIT {
         assertThat(Base64.getUrlDecoder().decode(claims))
                 .asString()
                 .contains("\"scope\":\"result\"");
-        endsIn(Duration.ofDays(-91), "");
+        endsIn(Duration.ofDays(-91));
         openOrResult(token).then().statusCode(410);
     }
 
@@ -231,8 +228,9 @@ class BallotLinkIT {
         open(proposal, token).then().statusCode(410).body("state", equalTo(state));
     }
 
-    private void endsIn(Duration left, String more) {
-        services.vote(proposal, "{\"endsAt\":\"%s\"%s}".formatted(Instant.now().plus(left), more));
+    private ObjectNode endsIn(Duration left) {
+        return proposals.vote(
+                proposal, space, owner.id(), "A title", Instant.EPOCH, Instant.now().plus(left));
     }
 
     private Map<String, String> paths(Person... people) {

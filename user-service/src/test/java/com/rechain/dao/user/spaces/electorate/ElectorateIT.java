@@ -79,7 +79,7 @@ class ElectorateIT {
 
     @Test
     void theInternalWeightIsTheOneImmediatelyBeforeAnInstant() {
-        InternalApi internal = new InternalApi(backing.secrets().value("internal"));
+        InternalApi internal = new InternalApi();
         Person ada = Person.create();
         UUID space = ada.founds("PUBLIC");
         ada.puts(space, ada, Map.of("weight", "25"));

@@ -22,7 +22,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Actions that a proposal has decided change settings and roles, each of them once. */
@@ -31,12 +30,7 @@ import org.junit.jupiter.api.Test;
 class ExecutionIT {
     BackingServices backing;
 
-    private InternalApi internal;
-
-    @BeforeEach
-    void createInternalClient() {
-        internal = new InternalApi(backing.secrets().value("internal"));
-    }
+    private final InternalApi internal = new InternalApi();
 
     @Test
     void aSpaceCanAllowOnlyProposalsToChangeSettings() {

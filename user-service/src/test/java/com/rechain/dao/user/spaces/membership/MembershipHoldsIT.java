@@ -3,9 +3,6 @@ package com.rechain.dao.user.spaces.membership;
 import static com.rechain.dao.user.support.FreshReads.fresh;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -23,9 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 @QuarkusTest
 class MembershipHoldsIT {
-    BackingServices backing;
-
-    @Inject Primary primary;
+    @Inject Mailbox mailbox;
 
     /** In the released version, the stranger has 250 votes after the import. */
     @Test
@@ -106,8 +101,6 @@ class MembershipHoldsIT {
 
     /** The person who has registered, after confirming the address by the link in the mail. */
     private Person confirmed(Response registered) {
-        Mailbox mailbox =
-                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
         String email = registered.path("email");
         Person person =
                 new Person(

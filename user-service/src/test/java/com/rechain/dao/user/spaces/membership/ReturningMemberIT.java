@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.Test;
 /** People win no weight by leaving and joining, and are not added again without agreeing. */
 @QuarkusTest
 class ReturningMemberIT {
-    BackingServices backing;
-
     @Inject Primary primary;
 
     @Test
@@ -135,7 +132,7 @@ class ReturningMemberIT {
         charles.joins(space);
         leaves(charles, space);
 
-        new InternalApi(backing.secrets().value("internal"))
+        new InternalApi()
                 .role(space, charles.id(), "OWNER")
                 .then()
                 .statusCode(200)

@@ -4,13 +4,11 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.stored.StoredTexts;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -32,9 +30,9 @@ class ClosedAccountIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String INVITATIONS = "/api/v1/spaces/{id}/invitations";
 
-    BackingServices backing;
     @Inject Primary primary;
     @Inject OldInvitationErasure addresses;
+    @Inject Mailbox mailbox;
 
     @Test
     void noColumnHasTheNameOrTheAddressOfItsHolder() {
@@ -43,8 +41,6 @@ class ClosedAccountIT {
         UUID joined = owner.founds("PUBLIC");
         UUID other = owner.founds("PUBLIC");
         forgetsPassword(ada);
-        Mailbox mailbox =
-                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
         mailbox.confirms(ada);
         forgetsPassword(ada);
         leavesTraces(ada, owner, joined, other);
@@ -75,8 +71,6 @@ class ClosedAccountIT {
 
         stranger.asks().delete("/api/v1/users/me").then().statusCode(204);
 
-        Mailbox mailbox =
-                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
         assertThat(mailbox.hasOpenLink(stranger.email(), LinkKind.ACCEPT_INVITATION)).isTrue();
     }
 

@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
@@ -19,21 +18,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What proposal-service learns before it publishes a proposal. */
 @QuarkusTest
 @SkippedInContainers
 class PublishingIT {
-    BackingServices backing;
-
-    private InternalApi internal;
-
-    @BeforeEach
-    void createInternalClient() {
-        internal = new InternalApi(backing.secrets().value("internal"));
-    }
+    private final InternalApi internal = new InternalApi();
 
     @Test
     void theResponseHasRoleWeightAndSettings() {

@@ -18,7 +18,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
-import com.rechain.dao.user.identity.personaldata.FakeParts;
+import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.invitation.Invitee;
 import com.rechain.dao.user.spaces.invitation.Offer;
@@ -51,7 +51,7 @@ class WeightDecimalsIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
 
     BackingServices backing;
-    FakeParts services;
+    FakeProposalService proposals;
     @Inject Primary primary;
     @Inject ListAccess lists;
     @Inject BulkInvitations invitations;
@@ -187,13 +187,13 @@ class WeightDecimalsIT {
 
     @Test
     void aWaitingProposalWithAmountsKeepsTheDecimals() {
-        services.waitsWithAmounts(space, 7);
+        proposals.waitsWithAmounts(space, 7);
         change(Map.of("weightDecimals", 2))
                 .statusCode(409)
                 .body("code", equalTo("weight-decimals-in-use"))
                 .body("number", equalTo(7));
 
-        services.stop("proposals");
+        proposals.goAway();
         change(Map.of("weightDecimals", 2)).statusCode(503);
         change(Map.of("weightUnit", "shares")).statusCode(200);
     }
@@ -208,7 +208,7 @@ class WeightDecimalsIT {
                         "changes",
                         Map.of("proposing", Map.of("threshold", "25")));
 
-        new InternalApi(backing.secrets().value("internal"))
+        new InternalApi()
                 .execute(
                         space,
                         Ids.next(),

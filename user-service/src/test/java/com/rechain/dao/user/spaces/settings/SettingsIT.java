@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -41,12 +40,7 @@ class SettingsIT {
 
     BackingServices backing;
 
-    private InternalApi internal;
-
-    @BeforeEach
-    void createInternalClient() {
-        internal = new InternalApi(backing.secrets().value("internal"));
-    }
+    private final InternalApi internal = new InternalApi();
 
     @Test
     void aSpaceBeginsWithTheDefaults() {

@@ -6,7 +6,6 @@ import static com.rechain.dao.user.support.SpaceSettings.set;
 import static com.rechain.dao.user.support.SpaceSettings.signedBy;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
@@ -16,21 +15,13 @@ import io.restassured.response.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Settings are refused if no member could publish a proposal or get it signed. */
 @QuarkusTest
 @SkippedInContainers
 class UsableSettingsIT {
-    BackingServices backing;
-
-    private InternalApi internal;
-
-    @BeforeEach
-    void createInternalClient() {
-        internal = new InternalApi(backing.secrets().value("internal"));
-    }
+    private final InternalApi internal = new InternalApi();
 
     @Test
     void aSpaceCannotLockItselfOut() {

@@ -20,7 +20,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Elections with few candidates, and with candidates who withdraw. */
 @QuarkusTest
 class ElectionIT {
-
     private static final String ONE_SEAT = "{\"method\":{\"seats\":\"1\"}}";
 
     BackingServices backing;
@@ -48,11 +46,6 @@ class ElectionIT {
         space = users.aSpace();
         admin = VoterClient.of(space.aMember("ADMIN", 5));
         member = VoterClient.of(space.aMember(3));
-    }
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who can see which ballots, and when. */
+/** Tests who can see which ballots, and when. */
 @QuarkusTest
 @SkippedInContainers
 class BallotReadsIT {

@@ -7,22 +7,18 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.verify.VerifyMain;
+import com.rechain.dao.test.fake.FakeServices;
 import com.rechain.dao.test.fake.MovableClock;
-import com.rechain.dao.voting.box.proposal.ProposalServiceApi;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.junit.QuarkusMock;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.ws.rs.NotFoundException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.lang.reflect.Proxy;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** Closes votes, stands in for proposal-service, and runs the verifier. */
+/** Opens and closes votes, and runs the verifier. */
 @Singleton
 public class ArchiveFixture {
     static final String BODY = "Plant forty trees.";
@@ -30,7 +26,7 @@ public class ArchiveFixture {
     @Inject Votes votes;
     @Inject MovableClock clock;
 
-    /** What the verifier has printed, and its exit status. */
+    /** The output of the verifier, and its exit status. */
     public record Verdict(int status, String output) {}
 
     /** Opens a vote. Returns the wording that proposal-service shows, which a test may change. */
@@ -39,19 +35,7 @@ public class ArchiveFixture {
                 JsonNodeFactory.instance.objectNode().put("title", "A title").put("body", BODY);
         proposal.choices().forEach(wording.putArray("choices")::add);
         wording.set("rules", proposal.rules().toJson());
-        // A class that implements the interface would be served as a resource.
-        ProposalServiceApi proposals =
-                (ProposalServiceApi)
-                        Proxy.newProxyInstance(
-                                ProposalServiceApi.class.getClassLoader(),
-                                new Class<?>[] {ProposalServiceApi.class},
-                                (_, method, arguments) ->
-                                        switch (method.getName()) {
-                                            case "wording" -> wording;
-                                            case "publication" -> throw new NotFoundException();
-                                            default -> method.invoke(wording, arguments);
-                                        });
-        QuarkusMock.installMockForType(proposals, ProposalServiceApi.class, RestClient.LITERAL);
+        FakeServices.proposals().wording(proposal.id(), wording);
         String published = proposal.published(proposal.rules().hash());
         votes.dispatch(
                 "proposal.published.v1",

@@ -30,7 +30,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -58,11 +57,6 @@ class ClosingIT {
         small = VoterClient.of(space.aMember(3));
         Instant now = Instant.now().truncatedTo(ChronoUnit.MICROS);
         proposal = Proposal.running(space.id()).during(now.minusSeconds(5), now.plusSeconds(120));
-    }
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
     }
 
     @Test

@@ -17,7 +17,6 @@ import com.rechain.dao.voting.support.Votes;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,11 +51,6 @@ class RepresentedQuorumIT {
         third = VoterClient.of(space.aMember(5));
         fourth = VoterClient.of(space.aMember(1));
         space.delegate(absent.userId(), proxy.userId(), "SPACE", 5_000);
-    }
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
     }
 
     @Test

@@ -16,7 +16,6 @@ import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
@@ -27,9 +26,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-/** What awaits a person's vote, and on what they have voted, over all spaces. */
+/** Tests what awaits a person's vote, and on what they have voted, over all spaces. */
 @QuarkusTest
-@WithTestResource(TitleServiceResource.class)
 @SkippedInContainers
 class MyVotesIT {
     private static final String PENDING = "/api/v1/users/me/pending-votes";

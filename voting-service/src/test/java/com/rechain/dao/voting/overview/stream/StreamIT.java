@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Those who may see a tally can watch it change. */
+/** Tests that people who may see a tally can watch it change. */
 @QuarkusTest
 @SkippedInContainers
 class StreamIT {

@@ -9,15 +9,14 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.test.statement.StatementsAbout;
-import com.rechain.dao.voting.overview.myvotes.TitleServiceResource;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
@@ -26,14 +25,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** The summaries of several votes in one request. */
 @QuarkusTest
-@WithTestResource(TitleServiceResource.class)
 class VoteSummaryIT {
     private static final String PATH = "/api/v1/vote-summaries";
     private static final String TWO_PEOPLE =
@@ -56,11 +53,6 @@ class VoteSummaryIT {
         space.aMember(1);
     }
 
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
-    }
-
     @Test
     void runningVotesHaveTheFiguresOfTheirTallies() {
         Proposal basic = votes.open(running().ruledBy(TWO_PEOPLE));
@@ -77,7 +69,7 @@ class VoteSummaryIT {
                 .statusCode(200)
                 .header("Cache-Control", Caching.FOR_THE_CALLER)
                 .body("items.proposalId", contains(idOf(untouched), idOf(approval), idOf(basic)))
-                .body("items[0].authorId", equalTo(TitleServiceResource.AUTHOR))
+                .body("items[0].authorId", equalTo(FakeProposalService.AUTHOR))
                 .body("items.state", contains("ACTIVE", "ACTIVE", "ACTIVE"))
                 .body("items.voted", contains(false, true, true))
                 .body("items.standing.ballots", contains(0, 1, 2))

@@ -27,12 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What notification-service learns of a vote: ballots that were cast by link, turnout, voters and
- * result.
+ * Tests what notification-service learns of a vote: ballots that were cast by link, turnout, voters
+ * and result.
  */
 @QuarkusTest
 @SkippedInContainers
@@ -44,11 +43,6 @@ class MailFactsIT {
 
     @Inject Votes votes;
     @Inject MovableClock clock;
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
-    }
 
     @Test
     void onlyAStoredBallotThatWasCastByLinkHasAnEventOfItsOwn() {

@@ -117,7 +117,7 @@ class BeleniosPeerIT {
         Files.writeString(folder.resolve("election.bel"), data);
         assertThat(run("tool election verify")).contains("all checks passed");
 
-        // That passes broken ballots too, because it does not wait for their checks.
+        // That command passes broken ballots too, because it does not wait for their checks.
         Files.writeString(
                 folder.resolve("election.bel"),
                 data.substring(0, (data.indexOf("\"type\":\"Setup\"") / 512 + 1) * 512));

@@ -168,7 +168,7 @@ class SecretVoteIT {
         assertThat(ledger.revisions(proposal.id())).isZero();
     }
 
-    /** It comes last, because it uses up the checks that all such senders share. */
+    /** This test comes last, because it uses up the checks that all such senders share. */
     @Test
     @Order(Integer.MAX_VALUE)
     void whoKeepsSendingFalseProofsMustWaitAndOthersNeedNot() {

@@ -38,7 +38,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The settings of a space are enforced when a proposal is published. */
@@ -51,12 +50,6 @@ class SpaceRulesIT {
     BackingServices backing;
     FakeUserService users;
     @Inject MovableClock clock;
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
-        users.comeBack();
-    }
 
     @Test
     void aWeightEqualToTheThresholdIsEnough() {

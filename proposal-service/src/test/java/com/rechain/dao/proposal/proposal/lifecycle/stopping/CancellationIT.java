@@ -30,14 +30,15 @@ class CancellationIT {
     BackingServices backing;
     FakeUserService users;
 
+    private final FakeServiceEvents voting = new FakeServiceEvents();
+
     @Test
     void itsAuthorCancelsItUntilVotingBegins() {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);
         UUID pending = aPublished(space.id(), author);
         UUID active = aPublished(space.id(), author);
-        new FakeServiceEvents(backing)
-                .electorateReady(active, space.id(), Instant.now().truncatedTo(ChronoUnit.MICROS));
+        voting.electorateReady(active, space.id(), Instant.now().truncatedTo(ChronoUnit.MICROS));
         expectState(active, "ACTIVE");
 
         cancel(author, pending, "The roof holds another winter.")
@@ -63,7 +64,6 @@ class CancellationIT {
         UUID author = space.aMember(5);
         UUID active = aPublished(space.id(), author);
         UUID over = aPublished(space.id(), author);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         voting.electorateReady(active, space.id(), Instant.now().truncatedTo(ChronoUnit.MICROS));
         voting.certified(
                 over, space.id(), "SUCCEEDED", Instant.now().truncatedTo(ChronoUnit.MICROS));

@@ -8,7 +8,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.test.backing.SkippedInContainers;
@@ -34,15 +33,15 @@ import org.junit.jupiter.api.Test;
 class EventOrderIT {
     private static final int PARTITIONS = 6;
 
-    BackingServices backing;
     FakeUserService users;
     @Inject AgroalDataSource primary;
+
+    private final FakeServiceEvents voting = new FakeServiceEvents();
 
     @Test
     void anEventWaitsForTheOnesBeforeItInItsPartition() throws SQLException {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         UUID first = aPublished(space.id(), author);
         UUID second = aPublished(space.id(), author);
         while (partition(second) != partition(first)) {
@@ -70,7 +69,6 @@ class EventOrderIT {
     void theStartIsAnnouncedBeforeTheResult() {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         for (int i = 0; i < 10; i++) {
             UUID id = aPublished(space.id(), author);
             ready(voting, id, space);

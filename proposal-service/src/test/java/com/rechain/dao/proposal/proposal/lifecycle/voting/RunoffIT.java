@@ -43,6 +43,8 @@ class RunoffIT {
     BackingServices backing;
     FakeUserService users;
 
+    private final FakeServiceEvents voting = new FakeServiceEvents();
+
     @Test
     void aTieIsFollowedByOneRunoffOfTheTiedChoices() {
         FakeSpace space = users.aSpace();
@@ -54,7 +56,6 @@ class RunoffIT {
         UUID id = created(author, draft);
         JsonPath published = publish(author, id).extract().jsonPath();
 
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         Instant at = micros();
         voting.electorateReady(id, space.id(), at);
         voting.tied(id, space.id(), List.of(1, 3), at);
@@ -99,7 +100,6 @@ class RunoffIT {
         draft.put("rules", Map.of("ties", "RUNOFF"));
         UUID id = created(author, draft);
         publish(author, id);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         voting.electorateReady(id, space.id(), micros());
         voting.tied(id, space.id(), List.of(1, 2), micros());
 
@@ -128,7 +128,6 @@ class RunoffIT {
         draft.put("actions", List.of(Map.of("kind", "MANUAL", "description", "Tell the court.")));
         UUID id = created(author, draft);
         publish(author, id);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
 
         voting.electorateReady(id, space.id(), micros());
         voting.send(
@@ -163,7 +162,7 @@ class RunoffIT {
         UUID id = created(author, draft);
         publish(author, id);
 
-        new FakeServiceEvents(backing).withdrawn(id, space.id(), 3, author);
+        voting.withdrawn(id, space.id(), 3, author);
 
         String type = "proposal.candidate-withdrawn.v1";
         String passed = new KafkaProbe(backing).await("proposal-events", type, id).value();
@@ -183,7 +182,6 @@ class RunoffIT {
         draft.put("actions", List.of(Map.of("kind", "MANUAL", "description", "Tell the court.")));
         UUID id = created(author, draft);
         publish(author, id);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
 
         voting.electorateReady(id, space.id(), micros());
         voting.withdrawn(id, space.id(), 2, author);
@@ -215,7 +213,6 @@ class RunoffIT {
         UUID author = space.aMember(5);
         UUID id = created(author, choiceDraft(space.id()));
         publish(author, id);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         voting.electorateReady(id, space.id(), micros());
         voting.tied(id, space.id(), List.of(1, 2), micros());
 

@@ -64,7 +64,7 @@ class SecretVoteEventsIT {
 
     private void send(String type, UUID key, String payload) {
         EventContract.assertKept(type, payload);
-        new FakeServiceEvents(backing).send("voting-events", UUID.randomUUID(), type, key, payload);
+        new FakeServiceEvents().send("voting-events", UUID.randomUUID(), type, key, payload);
     }
 
     private String next(String type, UUID key) {

@@ -30,12 +30,13 @@ class VotingEventsIT {
     BackingServices backing;
     FakeUserService users;
 
+    private final FakeServiceEvents voting = new FakeServiceEvents();
+
     @Test
     void theVoteMovesItsOwnEndUntilItIsDecided() {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);
         UUID id = aPublished(space.id(), author);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         Instant readyAt = Instant.now().truncatedTo(ChronoUnit.MICROS);
         Instant first = readyAt.plusSeconds(100_000);
         Instant second = readyAt.plusSeconds(50_000);
@@ -77,8 +78,7 @@ class VotingEventsIT {
                 "{\"proposalId\":\"%s\",\"spaceId\":\"%s\",\"voterId\":\"%s\",\"castAt\":\"2026-05-01T10:00:00Z\"}"
                         .formatted(id, UUID.randomUUID(), UUID.randomUUID());
 
-        new FakeServiceEvents(backing)
-                .send("voting-events", UUID.randomUUID(), "ballot.cast-by-link.v1", id, ballot);
+        voting.send("voting-events", UUID.randomUUID(), "ballot.cast-by-link.v1", id, ballot);
 
         String passed =
                 new KafkaProbe(backing)
@@ -93,7 +93,6 @@ class VotingEventsIT {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);
         UUID id = aPublished(space.id(), author);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         Instant readyAt = Instant.now().truncatedTo(ChronoUnit.MICROS);
 
         UUID eventId = voting.electorateReady(id, space.id(), readyAt);
@@ -127,7 +126,6 @@ class VotingEventsIT {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);
         UUID id = aPublished(space.id(), author);
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         Instant at = Instant.now().truncatedTo(ChronoUnit.MICROS);
 
         voting.electorateReady(id, space.id(), at);
@@ -142,7 +140,6 @@ class VotingEventsIT {
     @Test
     void eventsThatCannotBeAppliedGoToTheDeadLetters() {
         UUID unknown = UUID.randomUUID();
-        FakeServiceEvents voting = new FakeServiceEvents(backing);
         KafkaProbe probe = new KafkaProbe(backing);
 
         voting.send("voting-events", UUID.randomUUID(), "electorate.ready.v2", unknown, "{}");

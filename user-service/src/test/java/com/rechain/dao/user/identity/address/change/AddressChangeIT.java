@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A new address must be confirmed, and the old one can take the change back. */
@@ -24,17 +21,11 @@ import org.junit.jupiter.api.Test;
 @SkippedInContainers
 class AddressChangeIT {
     BackingServices backing;
-    @Inject Primary primary;
-    private Mailbox mailbox;
-
-    @BeforeEach
-    void connect() {
-        mailbox = new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
-    }
+    @Inject Mailbox mailbox;
 
     @Test
     void theAddressChangesOnceTheNewOneIsConfirmed() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         String next = newAddress();
 
         changes(ada, next, PASSWORD).then().statusCode(202);
@@ -51,7 +42,7 @@ class AddressChangeIT {
 
     @Test
     void theOldAddressTakesTheChangeBackAndLocksTheThiefOut() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         String thief = newAddress();
         String second = newAddress();
         changes(ada, thief, PASSWORD).then().statusCode(202);
@@ -83,8 +74,8 @@ class AddressChangeIT {
 
     @Test
     void theResponseDoesNotTellWhetherTheAddressBelongsToSomebody() {
-        Person ada = confirmed();
-        Person charles = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
+        Person charles = mailbox.aConfirmedPerson();
 
         Response taken = changes(ada, charles.email(), PASSWORD);
 
@@ -114,7 +105,7 @@ class AddressChangeIT {
 
     @Test
     void aNewPasswordClosesTheLinksThatTheOldOneAskedFor() {
-        Person ada = confirmed();
+        Person ada = mailbox.aConfirmedPerson();
         String next = newAddress();
         changes(ada, next, PASSWORD).then().statusCode(202);
 
@@ -129,12 +120,6 @@ class AddressChangeIT {
                 .statusCode(204);
 
         assertThat(mailbox.hasOpenLink(next, LinkKind.CHANGE_ADDRESS)).isFalse();
-    }
-
-    private Person confirmed() {
-        Person person = Person.create();
-        mailbox.confirms(person);
-        return person;
     }
 
     private void press(String address, LinkKind kind) {

@@ -4,7 +4,6 @@ import static com.rechain.dao.user.support.Person.PASSWORD;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
@@ -23,7 +22,6 @@ import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** People can remove what they sign in with, as long as something else is left. */
@@ -34,15 +32,10 @@ class LastSignInMethodIT {
     private static final String IDENTITIES = "/api/v1/users/me/identities";
     private static final String PASSKEYS = "/api/v1/auth/passkeys";
 
-    BackingServices backing;
     ProviderStub provider;
     @Inject Primary primary;
-    private InternalApi internal;
-
-    @BeforeEach
-    void connect() {
-        internal = new InternalApi(backing.secrets().value("internal"));
-    }
+    @Inject Mailbox mailbox;
+    private final InternalApi internal = new InternalApi();
 
     @Test
     void aPasskeyIsEnoughWithoutTheIdentity() {
@@ -130,7 +123,7 @@ class LastSignInMethodIT {
                 .statusCode(202);
         given().contentType(ContentType.URLENC)
                 .formParam("password", PASSWORD)
-                .post(new Mailbox(primary, internal).path(person.email(), LinkKind.RESET_PASSWORD))
+                .post(mailbox.path(person.email(), LinkKind.RESET_PASSWORD))
                 .then()
                 .statusCode(200);
     }

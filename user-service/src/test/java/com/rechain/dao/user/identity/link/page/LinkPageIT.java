@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
@@ -24,7 +23,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Opening a link changes nothing. Using it does, and only once. */
@@ -33,16 +31,9 @@ import org.junit.jupiter.api.Test;
 class LinkPageIT {
     private static final String ONE_MORE = "/api/v1/users/me/email/confirmation";
 
-    BackingServices backing;
     @Inject Primary primary;
-    private InternalApi internal;
-    private Mailbox mailbox;
-
-    @BeforeEach
-    void connect() {
-        internal = new InternalApi(backing.secrets().value("internal"));
-        mailbox = new Mailbox(primary, internal);
-    }
+    @Inject Mailbox mailbox;
+    private final InternalApi internal = new InternalApi();
 
     @Test
     void openingALinkLeadsToTheWebAppAndChangesNothing() {

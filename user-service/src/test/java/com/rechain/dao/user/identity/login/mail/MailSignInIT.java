@@ -6,12 +6,10 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.startsWith;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Parallel;
 import com.rechain.dao.user.support.Person;
@@ -33,17 +31,15 @@ import org.junit.jupiter.api.Test;
 /** People sign in by the link or the code in a mail. */
 @QuarkusTest
 class MailSignInIT {
-    BackingServices backing;
     @Inject Primary primary;
+    @Inject Mailbox mailbox;
 
-    private Mailbox mailbox;
     private Person ada;
 
     private record Mail(String token, String code) {}
 
     @BeforeEach
     void aConfirmedAccount() {
-        mailbox = new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
         ada = Person.create();
         Mailbox.markConfirmed(primary, ada.handle());
     }

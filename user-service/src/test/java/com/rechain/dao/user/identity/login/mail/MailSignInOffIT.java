@@ -4,10 +4,7 @@ import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 
-import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -23,8 +20,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @TestProfile(MailSignInOffIT.Off.class)
 class MailSignInOffIT {
-    BackingServices backing;
-    @Inject Primary primary;
+    @Inject Mailbox mailbox;
 
     public static class Off implements QuarkusTestProfile {
         @Override
@@ -48,10 +44,7 @@ class MailSignInOffIT {
                 .post("/api/v1/spaces/{id}/invitations", owner.founds("PRIVATE"))
                 .then()
                 .statusCode(201);
-        String token =
-                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")))
-                        .path(address, LinkKind.ACCEPT_INVITATION)
-                        .replace("/links/", "");
+        String token = mailbox.path(address, LinkKind.ACCEPT_INVITATION).replace("/links/", "");
 
         given().get("/api/v1/links/{token}", token)
                 .then()

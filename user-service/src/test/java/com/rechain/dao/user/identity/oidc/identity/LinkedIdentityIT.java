@@ -10,10 +10,8 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.RequestedMails;
@@ -27,7 +25,6 @@ import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** People add identities at the provider to their account, and remove them. */
@@ -39,13 +36,7 @@ class LinkedIdentityIT {
 
     BackingServices backing;
     ProviderStub provider;
-    @Inject Primary primary;
-    private Mailbox mailbox;
-
-    @BeforeEach
-    void connect() {
-        mailbox = new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
-    }
+    @Inject Mailbox mailbox;
 
     @Test
     void anAddedIdentityOpensTheAccount() {

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.user.support.InternalApi;
@@ -19,7 +18,6 @@ import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** People sign in with a passkey, without a name and a password. */
@@ -28,13 +26,7 @@ import org.junit.jupiter.api.Test;
 class PasskeySignInIT {
     private static final String SIGN_IN = "/api/v1/auth/login/passkey";
 
-    BackingServices backing;
     @Inject MovableClock clock;
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
-    }
 
     @Test
     void aPasskeyIsEnoughToSignIn() {
@@ -160,10 +152,7 @@ class PasskeySignInIT {
     void aSuspendedPersonIsTold() {
         Person ada = Person.create();
         SoftAuthenticator passkey = SoftAuthenticator.of(ada);
-        new InternalApi(backing.secrets().value("internal"))
-                .suspend(ada.id(), "spam")
-                .then()
-                .statusCode(204);
+        new InternalApi().suspend(ada.id(), "spam").then().statusCode(204);
 
         signsIn(passkey.signs(options()))
                 .then()

@@ -20,7 +20,6 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** People set up an authenticator app, replace it and remove it. */
@@ -32,11 +31,6 @@ class AuthenticatorAppIT {
 
     @Inject Primary primary;
     @Inject MovableClock clock;
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
-    }
 
     @Test
     void anAppCountsOnceItsFirstCodeWasEntered() {

@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
@@ -24,8 +23,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class RecentlyEndedSessionsIT {
-    BackingServices backing;
-
     @Test
     void endedSessionsAreListedForOtherServices() {
         Person ada = Person.create();
@@ -110,6 +107,6 @@ class RecentlyEndedSessionsIT {
     }
 
     private InternalApi internal() {
-        return new InternalApi(backing.secrets().value("internal"));
+        return new InternalApi();
     }
 }

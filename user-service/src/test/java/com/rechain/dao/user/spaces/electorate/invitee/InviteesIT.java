@@ -14,7 +14,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -43,6 +42,7 @@ class InviteesIT {
 
     @Inject Primary primary;
     @Inject Clock clock;
+    @Inject Mailbox mailbox;
 
     private Person owner;
     private Person ada;
@@ -221,8 +221,6 @@ class InviteesIT {
         Instant start = now();
         String corrected =
                 invite(Map.of("email", email, "weight", "3", "name", "Inês", "locale", "es"));
-        Mailbox mailbox =
-                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
 
         invitees(start).then().body("weight", contains("2"));
         contact(frozen)
@@ -241,8 +239,6 @@ class InviteesIT {
 
     @Test
     void aCorrectedAddressGetsTheLinkAndThePlaceAndIsLogged() {
-        Mailbox mailbox =
-                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
         Mailbox.markConfirmed(primary, ada.handle());
         String mistyped = anAddress();
         String frozen = invite(Map.of("email", mistyped, "weight", "2"));
@@ -301,8 +297,6 @@ class InviteesIT {
 
     @Test
     void aCorrectionTakesNoPlaceFromAMemberWhoHasJoinedUnderAnotherAddress() {
-        Mailbox mailbox =
-                new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
         String email = anAddress();
         String frozen = invite(Map.of("email", email));
         String accepted = invite(Map.of("email", email, "weight", "2"));

@@ -16,7 +16,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -37,6 +36,7 @@ class InvitationDeliveryIT {
 
     BackingServices backing;
     @Inject Primary primary;
+    @Inject Mailbox mailbox;
 
     private final String email = Person.newHandle() + "@example.org";
     private Person owner;
@@ -185,9 +185,7 @@ class InvitationDeliveryIT {
     }
 
     private UUID link(String address) {
-        return new Mailbox(primary, new InternalApi(backing.secrets().value("internal")))
-                .links(address, LinkKind.ACCEPT_INVITATION)
-                .getFirst();
+        return mailbox.links(address, LinkKind.ACCEPT_INVITATION).getFirst();
     }
 
     private JsonNode mailTo(String address) throws IOException {

@@ -15,7 +15,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.identity.link.LinkKind;
-import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -25,7 +24,6 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,13 +34,7 @@ class InvitationMailIT {
     BackingServices backing;
 
     @Inject Primary primary;
-
-    private Mailbox mailbox;
-
-    @BeforeEach
-    void openMailbox() {
-        mailbox = new Mailbox(primary, new InternalApi(backing.secrets().value("internal")));
-    }
+    @Inject Mailbox mailbox;
 
     @Test
     void aNewcomerCreatesAnAccountWithTheLink() {

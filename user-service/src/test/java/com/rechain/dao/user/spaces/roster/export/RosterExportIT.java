@@ -3,7 +3,6 @@ package com.rechain.dao.user.spaces.roster.export;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
@@ -19,8 +18,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class RosterExportIT {
-    BackingServices backing;
-
     @Test
     void thoseWithARoleAndFormerMembersAreToldPageByPage() {
         Person owner = Person.create();
@@ -31,7 +28,7 @@ class RosterExportIT {
         List.of(author, gone, plain).forEach(person -> person.joins(space));
         owner.puts(space, author, Map.of("role", "AUTHOR"));
         gone.asks().post("/api/v1/spaces/{id}/leave", space).then().statusCode(204);
-        InternalApi internal = new InternalApi(backing.secrets().value("internal"));
+        InternalApi internal = new InternalApi();
 
         List<String> lines = new ArrayList<>();
         String after = null;

@@ -25,7 +25,6 @@ import java.util.HexFormat;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,11 +38,6 @@ class ElectorateIT {
     @Inject Votes votes;
     @Inject Ledger ledger;
     @Inject ElectorateReads electorates;
-
-    @AfterEach
-    void userServiceIsBack() {
-        users.comeBack();
-    }
 
     @Test
     void itHoldsTheWeightsOfTheStartAndCommitsToThemByItsRoot() {

@@ -14,7 +14,6 @@ import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A vote has the decimals and the unit of its start, whatever its space does later. */
@@ -27,11 +26,6 @@ class VoteScaleIT {
     FakeUserService users;
     @Inject Votes votes;
     @Inject MovableClock clock;
-
-    @AfterEach
-    void letTheClockRun() {
-        clock.run();
-    }
 
     @Test
     void listsExportsAndMailsGetTheScaleOfTheStart() {
