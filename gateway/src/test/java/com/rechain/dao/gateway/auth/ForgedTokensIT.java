@@ -17,7 +17,7 @@ import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.keys.HmacKey;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,10 @@ class ForgedTokensIT {
     private static final Tokens TRUSTED = Tokens.TRUSTED;
     private static final Tokens STRANGER = Tokens.withNewKey("strangers-key");
 
+    @AutoClose
     private static final ScriptedService SERVICE = ScriptedService.responding(200, "inside");
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder().users(SERVICE).start();
 
@@ -38,12 +41,6 @@ class ForgedTokensIT {
     @BeforeAll
     static void awaitKeys() {
         Awaitility.await().until(GATEWAY.gateway()::hasKeys);
-    }
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        SERVICE.close();
     }
 
     @BeforeEach

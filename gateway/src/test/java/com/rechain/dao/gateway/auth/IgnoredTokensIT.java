@@ -9,7 +9,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,10 @@ class IgnoredTokensIT {
     private static final String EXPIRED =
             "Bearer " + Tokens.TRUSTED.signed(c -> c.setExpirationTime(Tokens.in(-60)), _ -> {});
 
+    @AutoClose
     private static final ScriptedService SERVICE = ScriptedService.responding(200, "inside");
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder()
                     .users(SERVICE)
@@ -35,12 +38,6 @@ class IgnoredTokensIT {
     @BeforeAll
     static void awaitKeys() {
         Awaitility.await().until(GATEWAY.gateway()::hasKeys);
-    }
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        SERVICE.close();
     }
 
     @BeforeEach

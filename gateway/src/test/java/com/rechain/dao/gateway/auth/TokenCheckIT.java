@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.jose4j.jws.JsonWebSignature;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,19 +21,16 @@ class TokenCheckIT {
     private static final Tokens TRUSTED = Tokens.TRUSTED;
     private static final Tokens STRANGER = Tokens.withNewKey("strangers-key");
 
+    @AutoClose
     private static final ScriptedService SERVICE = ScriptedService.responding(200, "inside");
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder().users(SERVICE).start();
 
     @BeforeAll
     static void awaitKeys() {
         Awaitility.await().until(GATEWAY.gateway()::hasKeys);
-    }
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        SERVICE.close();
     }
 
     @BeforeEach

@@ -6,20 +6,17 @@ import com.rechain.dao.gateway.support.GatewayUnderTest;
 import com.rechain.dao.gateway.support.RawClient;
 import com.rechain.dao.gateway.support.ScriptedService;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AmbiguousPathsIT {
+    @AutoClose
     private static final ScriptedService SERVICE = ScriptedService.responding(200, "reached");
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder().users(SERVICE).proposals(SERVICE).votings(SERVICE).start();
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        SERVICE.close();
-    }
 
     @ParameterizedTest
     @ValueSource(

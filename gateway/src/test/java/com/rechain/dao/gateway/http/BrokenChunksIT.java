@@ -8,7 +8,7 @@ import com.rechain.dao.gateway.support.RawClient;
 import com.rechain.dao.gateway.support.ScriptedService;
 import java.io.IOException;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,17 +19,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BrokenChunksIT {
     private static final String HIDDEN = "GET /api/v1/spaces/hidden HTTP/1.1\r\nHost: a\r\n\r\n";
 
+    @AutoClose
     private static final ScriptedService SERVICE =
             ScriptedService.handling(
                     request -> request.body().onComplete(_ -> request.response().end("fine")));
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder().users(SERVICE).start();
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        SERVICE.close();
-    }
 
     @BeforeEach
     void clear() {

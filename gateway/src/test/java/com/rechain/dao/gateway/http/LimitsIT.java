@@ -12,7 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,11 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LimitsIT {
     private static final int LIMIT = 1_000;
 
+    @AutoClose
     private static final ScriptedService SERVICE =
             ScriptedService.handling(request ->
                     request.body()
                             .onSuccess(
                                     body -> request.response().end(String.valueOf(body.length()))));
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder()
                     .users(SERVICE)
@@ -34,12 +37,6 @@ class LimitsIT {
                     .set("http.head-timeout", "PT1S")
                     .set("deadline.answer", "PT2S")
                     .start();
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        SERVICE.close();
-    }
 
     @Test
     void aBodyOfExactlyTheLimitIsForwarded() throws Exception {

@@ -9,29 +9,27 @@ import com.rechain.dao.gateway.support.ScriptedService.Received;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestHeadersIT {
+    @AutoClose
     private static final ScriptedService SERVICE =
             ScriptedService.handling(RequestHeadersIT::respondWithInternalHeaders);
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder().users(SERVICE).start();
+
+    @AutoClose
     private static final GatewayUnderTest BEHIND_A_PROXY =
             GatewayUnderTest.builder()
                     .users(SERVICE)
                     .set("forwarded.trusted-proxies", "10.0.0.0/8,127.0.0.1")
                     .start();
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        BEHIND_A_PROXY.close();
-        SERVICE.close();
-    }
 
     @BeforeEach
     void clear() {

@@ -8,27 +8,25 @@ import com.rechain.dao.gateway.support.Tokens;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.http.HttpResponse;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ResponseHeadersIT {
+    @AutoClose
     private static final ScriptedService SERVICE =
             ScriptedService.handling(ResponseHeadersIT::respondWithInternalHeaders);
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder().users(SERVICE).start();
+
+    @AutoClose
     private static final GatewayUnderTest BEHIND_A_PROXY =
             GatewayUnderTest.builder()
                     .users(SERVICE)
                     .set("forwarded.trusted-proxies", "10.0.0.0/8,127.0.0.1")
                     .start();
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        BEHIND_A_PROXY.close();
-        SERVICE.close();
-    }
 
     @BeforeEach
     void clear() {

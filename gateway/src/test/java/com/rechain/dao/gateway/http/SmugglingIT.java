@@ -9,7 +9,7 @@ import com.rechain.dao.gateway.support.ScriptedService;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,17 +20,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SmugglingIT {
     private static final String HIDDEN = "GET /api/v1/spaces/hidden HTTP/1.1\r\nHost: a\r\n\r\n";
 
+    @AutoClose
     private static final ScriptedService SERVICE =
             ScriptedService.handling(
                     request -> request.body().onComplete(_ -> request.response().end("fine")));
+
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder().users(SERVICE).start();
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-        SERVICE.close();
-    }
 
     @BeforeEach
     void clear() {

@@ -12,7 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,13 +23,9 @@ class BrowserReportPageIT {
             "/paths/~1api~1v1~1browser-measurements/post/requestBody/content/application~1json"
                     + "/examples/visit/value";
 
+    @AutoClose
     private static final GatewayUnderTest GATEWAY =
             GatewayUnderTest.builder().set("forwarded.trusted-proxies", "127.0.0.1").start();
-
-    @AfterAll
-    static void stop() {
-        GATEWAY.close();
-    }
 
     @Test
     void theExampleOfTheContractIsCounted() throws Exception {

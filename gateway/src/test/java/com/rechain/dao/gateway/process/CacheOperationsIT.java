@@ -1,5 +1,6 @@
 package com.rechain.dao.gateway.process;
 
+import static com.rechain.dao.gateway.process.TlsAndSecret.SECRET;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
@@ -8,17 +9,14 @@ import com.rechain.dao.gateway.server.Gateway;
 import com.rechain.dao.gateway.support.ServicesDown;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 @WithTestResource(ServicesDown.class)
-@TestProfile(CacheOperationsIT.WithSecret.class)
+@TestProfile(TlsAndSecret.class)
 class CacheOperationsIT {
-    private static final String SECRET = "for-this-test-only-and-long";
 
     @Inject Gateway gateway;
 
@@ -65,7 +63,8 @@ class CacheOperationsIT {
     @Test
     void theRoutesAreNotPublic() {
         given().header("Dao-Internal-Secret", SECRET)
-                .baseUri("http://127.0.0.1")
+                .relaxedHTTPSValidation("TLS")
+                .baseUri("https://localhost")
                 .port(gateway.port())
                 .get("/q/caches")
                 .then()
@@ -85,12 +84,5 @@ class CacheOperationsIT {
                 .then()
                 .extract()
                 .path("caches[0].purges");
-    }
-
-    public static final class WithSecret implements QuarkusTestProfile {
-        @Override
-        public Map<String, String> getConfigOverrides() {
-            return Map.of("dao.internal.secret", SECRET);
-        }
     }
 }

@@ -8,7 +8,6 @@ import com.rechain.dao.gateway.support.ServicesDown;
 import com.rechain.dao.gateway.support.TestTls;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -30,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** TLS with the configuration of Quarkus. */
 @QuarkusTest
 @WithTestResource(ServicesDown.class)
-@TestProfile(TlsIT.WithCertificate.class)
+@TestProfile(TlsAndSecret.class)
 class TlsIT {
     private final AtomicInteger certificates = new AtomicInteger();
     private final SSLContext trusting = TestTls.trusting(certificates);
@@ -87,19 +85,6 @@ class TlsIT {
             String request = "GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-        }
-    }
-
-    public static final class WithCertificate implements QuarkusTestProfile {
-        @Override
-        public Map<String, String> getConfigOverrides() {
-            return Map.of(
-                    "quarkus.tls.public.key-store.p12.path",
-                    TestTls.keyStore().toString(),
-                    "quarkus.tls.public.key-store.p12.password",
-                    TestTls.PASSWORD,
-                    "dao.gateway.http.tls-configuration-name",
-                    "public");
         }
     }
 }

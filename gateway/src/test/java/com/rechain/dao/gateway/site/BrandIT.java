@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ class BrandIT {
                     + "<script>alert(1)</script><circle cx=\"20\" cy=\"10\" r=\"10\"/></svg>";
 
     @TempDir static Path folder;
-    private static GatewayUnderTest gateway;
+    @AutoClose private static GatewayUnderTest gateway;
 
     @BeforeAll
     static void start() throws IOException {
@@ -43,11 +43,6 @@ class BrandIT {
                         .brand("color", "#0057a8")
                         .brand("folder", folder.toString())
                         .start();
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
     }
 
     @Test
