@@ -1,5 +1,5 @@
-// Writes the types of the API from its contracts: `npm run types`.
-import { writeFile } from "node:fs/promises";
+// Writes the types of the API from its contracts: `npm run types`. Git ignores them, and only tsc reads them.
+import { mkdir, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import openapiTS, { astToString } from "openapi-typescript";
 import { CONTRACT_NAMES, readContract } from "./sources.mjs";
@@ -21,21 +21,11 @@ function forBrowsers(contract) {
   return { ...contract, paths: Object.fromEntries(paths) };
 }
 
-/** The file of each contract and its content. */
-export async function generate() {
-  const files = new Map();
-  for (const name of CONTRACT_NAMES) {
-    const tree = await openapiTS(forBrowsers(readContract(name)), { alphabetize: true, emptyObjectsUnknown: true });
-    files.set(
-      `${target}${name.replace("-service", "")}.ts`,
-      `// Generated from contracts/openapi/${name}.yaml by \`npm run types\`. Do not edit.\n\n${astToString(tree)}`,
-    );
-  }
-  return files;
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  for (const [file, content] of await generate()) {
-    await writeFile(file, content);
-  }
+await mkdir(target, { recursive: true });
+for (const name of CONTRACT_NAMES) {
+  const tree = await openapiTS(forBrowsers(readContract(name)), { alphabetize: true, emptyObjectsUnknown: true });
+  await writeFile(
+    `${target}${name.replace("-service", "")}.ts`,
+    `// Generated from contracts/openapi/${name}.yaml by \`npm run types\`. Do not edit.\n\n${astToString(tree)}`,
+  );
 }

@@ -11,10 +11,15 @@ export const CONTRACT_NAMES = readdirSync(contracts)
 
 const parsed = new Map();
 
-/** A copy that the caller may change. */
+/** A copy that the caller may change. Shared responses, parameters and examples stand where they are used. */
 export function readContract(name) {
   parsed.set(name, parsed.get(name) ?? parse(readFileSync(new URL(`${name}.yaml`, contracts), "utf8")));
-  return structuredClone(parsed.get(name));
+  const { components, ...contract } = parsed.get(name);
+  const inline = (_key, value) => {
+    const [, kind, component] = /^#\/components\/(?!schemas)(\w+)\/(.+)/.exec(value?.$ref) ?? [];
+    return kind ? { ...components[kind][component], ...value, $ref: undefined } : value;
+  };
+  return JSON.parse(JSON.stringify({ ...contract, components: { schemas: components.schemas } }, inline));
 }
 
 /** The path of every route in `main.tsx`, such as `/s/:slug`. */

@@ -1,21 +1,8 @@
 // What must stay in step with other files of the repository.
-import { readdirSync, readFileSync } from "node:fs";
-import { basename } from "node:path";
+import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { generate } from "../../tools/api-types.mjs";
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
-
-it("has the types of the newest contracts: run `npm run types`", async () => {
-  const files = await generate();
-
-  expect(readdirSync(new URL("../../src/api/contracts", import.meta.url)).sort()).toEqual(
-    [...files.keys()].map((file) => basename(file)).sort(),
-  );
-  for (const [file, content] of files) {
-    expect(readFileSync(file, "utf8"), file).toBe(content);
-  }
-}, 60_000);
 
 it("has the versions that Maven bundles", () => {
   const pom = read("pom.xml");
