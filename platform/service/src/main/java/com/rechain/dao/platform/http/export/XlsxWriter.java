@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Writes a workbook (ECMA-376) without keeping its rows in memory. All texts are stored in their
  * cells as text, so a spreadsheet does not calculate them. The rows after the last one that a sheet
  * can have are on the next sheet, which repeats the first row.
+ *
+ * <p>The checksum of an export comes from writing it again, so equal rows must give equal bytes.
+ * That rules out fastexcel, which writes the current time into each file.
  */
 final class XlsxWriter implements TableWriter {
     /** The most rows that spreadsheets open. */
