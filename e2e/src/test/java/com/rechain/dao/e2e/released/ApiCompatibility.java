@@ -2,6 +2,7 @@ package com.rechain.dao.e2e.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.e2e.released.SchemaCompatibility.Direction;
+import com.rechain.dao.test.contract.OpenApiReferences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,8 @@ final class ApiCompatibility {
     private final List<String> found = new ArrayList<>();
 
     ApiCompatibility(JsonNode before, JsonNode now) {
-        this.before = before;
-        this.now = now;
+        this.before = OpenApiReferences.inlined(before);
+        this.now = OpenApiReferences.inlined(now);
     }
 
     List<String> breaches() {

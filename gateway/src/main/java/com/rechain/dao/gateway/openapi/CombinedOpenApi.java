@@ -49,7 +49,12 @@ public final class CombinedOpenApi {
     /** Adds the description of {@code service}, or of the gateway itself. */
     public void add(String service, JsonNode description) {
         JsonNode renamed = description.deepCopy();
-        conflicts(service, renamed).forEach((old, now) -> rename(renamed, old, now));
+        // A renaming changes the components that refer to it, which may then conflict too.
+        Map<String, String> renamings;
+        do {
+            renamings = conflicts(service, renamed);
+            renamings.forEach((old, now) -> rename(renamed, old, now));
+        } while (!renamings.isEmpty());
         addPaths(renamed.path("paths"));
         addComponents(renamed.path("components"));
         addTags(renamed.path("tags"));
@@ -132,7 +137,9 @@ public final class CombinedOpenApi {
         String[] from = old.split("/");
         ObjectNode ofKind = (ObjectNode) description.path("components").path(from[2]);
         JsonNode component = ofKind.remove(from[3]);
-        ofKind.set(now.split("/")[3], component);
+        if (ofKind.putIfAbsent(now.split("/")[3], component) != null) {
+            throw new IllegalStateException("Cannot rename %s: %s exists".formatted(old, now));
+        }
         redirect(description, old, now);
     }
 

@@ -1,6 +1,7 @@
 package com.rechain.dao.gateway.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -106,6 +107,35 @@ class CombinedOpenApiTest {
 
         assertThat(combined.document().at("/components/schemas/GatewayProblem/type").asText())
                 .isEqualTo("array");
+    }
+
+    @Test
+    void anEqualResponseKeepsTheSchemaOfItsService() throws IOException {
+        String api =
+                """
+                paths: {%1$s: {$ref: '#/components/responses/NotFound'}}
+                components:
+                  responses: {NotFound: {schema: {$ref: '#/components/schemas/Problem'}}}
+                  schemas: {Problem: {title: %1$s}}
+                """;
+        combined.add("user-service", yaml(api.formatted("/users")));
+        combined.add("voting-service", yaml(api.formatted("/log")));
+
+        assertThat(combined.document().findValuesAsText("$ref"))
+                .containsExactly(
+                        "#/components/responses/NotFound",
+                        "#/components/responses/VotingNotFound",
+                        "#/components/schemas/Problem",
+                        "#/components/schemas/VotingProblem");
+    }
+
+    @Test
+    void aRenamingReplacesNoOtherComponent() throws IOException {
+        combined.add("user-service", yaml("components: {schemas: {Page: {type: object}}}"));
+        JsonNode voting = yaml("components: {schemas: {Page: {}, VotingPage: {}}}");
+
+        assertThatThrownBy(() -> combined.add("voting-service", voting))
+                .hasMessageEndingWith("VotingPage exists");
     }
 
     private static JsonNode yaml(String text) throws IOException {

@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
  * reviewed.
  */
 public final class OpenApiContract {
+    static final String HEADER =
+            "# Generated from the service's code; contracts/README.md says how. Do not edit.\n";
+
     /** Quarkus adds the address at which it happens to run. */
     private static final Pattern SERVERS = Pattern.compile("(?m)^servers:\\R(?:[ -].*\\R)*");
 
@@ -32,7 +35,7 @@ public final class OpenApiContract {
 
     static void assertKept(Path folder, String service, String document) {
         Path file = folder.resolve(service + ".yaml");
-        String actual = SERVERS.matcher(document).replaceAll("");
+        String actual = HEADER + SERVERS.matcher(document).replaceAll("");
         try {
             if (Boolean.getBoolean("dao.contracts.update")) {
                 Files.createDirectories(folder);

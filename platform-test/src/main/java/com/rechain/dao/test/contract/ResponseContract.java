@@ -59,7 +59,7 @@ public final class ResponseContract implements Filter {
 
     static ResponseContract of(Path file) {
         try {
-            JsonNode contract = new YAMLMapper().readTree(file.toFile());
+            JsonNode contract = OpenApiReferences.inlined(new YAMLMapper().readTree(file.toFile()));
             close(contract.path("components").path("schemas"));
             return new ResponseContract(contract);
         } catch (IOException e) {

@@ -34,12 +34,13 @@ class OpenApiContractTest {
     void theAddressOfTheServerIsNotPartOfTheContract() throws IOException {
         Files.writeString(
                 folder.resolve("things.yaml"),
-                """
-                openapi: 3.1.0
-                info:
-                  title: things
-                paths: {}
-                """);
+                OpenApiContract.HEADER
+                        + """
+                        openapi: 3.1.0
+                        info:
+                          title: things
+                        paths: {}
+                        """);
 
         assertThatCode(() -> OpenApiContract.assertKept(folder, "things", DOCUMENT))
                 .doesNotThrowAnyException();
@@ -47,11 +48,13 @@ class OpenApiContractTest {
 
     @Test
     void theFirstDifferenceIsShown() throws IOException {
-        Files.writeString(folder.resolve("things.yaml"), "openapi: 3.1.0\ninfo:\n  title: old\n");
+        Files.writeString(
+                folder.resolve("things.yaml"),
+                OpenApiContract.HEADER + "openapi: 3.1.0\ninfo:\n  title: old\n");
 
         assertThatThrownBy(() -> OpenApiContract.assertKept(folder, "things", DOCUMENT))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("line 3: <  title: old> is now <  title: things>");
+                .hasMessageContaining("line 4: <  title: old> is now <  title: things>");
     }
 
     @Test

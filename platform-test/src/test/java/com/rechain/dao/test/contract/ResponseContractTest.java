@@ -26,6 +26,10 @@ class ResponseContractTest {
                 """
                 openapi: 3.1.0
                 components:
+                  responses:
+                    OtherError:
+                      content:
+                        application/problem+json: {}
                   schemas:
                     Thing:
                       type: object
@@ -48,8 +52,7 @@ class ResponseContractTest {
                         "304":
                           description: unchanged
                         default:
-                          content:
-                            application/problem+json: {}
+                          $ref: "#/components/responses/OtherError"
                   /things/latest:
                     get:
                       responses:
