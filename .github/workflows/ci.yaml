@@ -52,7 +52,7 @@ jobs:
     timeout-minutes: 10
     steps:
       - uses: actions/checkout@v5
-      - run: ./dao docs
+      - run: ./dao docs check
       - uses: actions/upload-artifact@v6
         with:
           name: docs

@@ -63,8 +63,8 @@ class CiRunTest {
         "voting-service/src/main/java/BoxRows.java, --containers --sample",
         "web/src/main.tsx, --pages --sample",
         "gateway/Dockerfile, --compose --jib --sample",
-        "perf/k6/vote.js, --tools; --lab --sample",
-        "helm/rechain-dao/values.yaml web/src/main.tsx, --tools; --pages --sample",
+        "perf/k6/vote.js, --tools; docs check; --lab --sample",
+        "helm/rechain-dao/values.yaml web/src/main.tsx, --tools; docs check; --pages --sample",
         "contracts/openapi/gateway.yaml tally/proofs/src/main/java/log/Tree.java, --strangers; --slow"
     })
     void theChangedFilesChooseTheHeavyStep(String changed, String heavy) throws Exception {
