@@ -13,8 +13,7 @@
  *       has too many requests running.
  * </ol>
  *
- * <p>A new limit needs a {@code RequestKind}, its numbers in {@code RateLimitsConfig}, and rows in
- * {@code docs/rate-limits.md}.
+ * <p>docs/contributing/limit.md has the steps for a new limit.
  */
 @NullMarked
 package com.rechain.dao.gateway.rate;

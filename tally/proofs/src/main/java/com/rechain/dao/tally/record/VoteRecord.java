@@ -8,8 +8,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step of a vote that the public log commits to, other than a ballot. Its salt keeps the content
- * from being guessed from the hash.
+ * A step of a vote, or the label of a ballot, that the public log commits to. Its salt keeps the
+ * content from being guessed from the hash.
  */
 public final class VoteRecord {
     /** The steps. {@code docs/formats/log.md} lists the fields of each. */
