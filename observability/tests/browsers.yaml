@@ -39,8 +39,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoPagesAppearLate", alertstate="firing"})
         eval_time: 100m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+          - &ticket {labels: '{severity="ticket"}', value: 1}
 
   - name: 18 slow first pages in an hour
     interval: 1m
@@ -82,9 +81,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoManyBrowserErrors", alertstate="firing"})
         eval_time: 100m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: six errors in an hour
     interval: 1m

@@ -27,8 +27,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoManyErrors", alertstate="firing"})
         eval_time: 25m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+          - &ticket {labels: '{severity="ticket"}', value: 1}
       - expr: count by (severity) (ALERTS{alertname="DaoManyTimeouts", alertstate="firing"})
         eval_time: 25m
         exp_samples: []
@@ -44,10 +43,8 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoManyErrors", alertstate="firing"})
         eval_time: 25m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+          - *ticket
+          - &page {labels: '{severity="page"}', value: 1}
 
   - name: one error among six requests a minute
     interval: 1m
@@ -83,9 +80,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoManyTimeouts", alertstate="firing"})
         eval_time: 25m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: two time-outs in a hundred
     interval: 1m
@@ -97,11 +92,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoManyTimeouts", alertstate="firing"})
         eval_time: 25m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: violated constraints do not count
     interval: 1m
@@ -121,9 +112,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoDatabaseErrors", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: three time-outs a second
     interval: 1m
@@ -133,8 +122,4 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoDatabaseErrors", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]

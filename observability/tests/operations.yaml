@@ -23,8 +23,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoTallyHeld", alertstate="firing"})
         eval_time: 20m
         exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+          - &page {labels: '{severity="page"}', value: 1}
 
   - name: entries get their place in the log at once
     interval: 1m
@@ -45,8 +44,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoLogBehind", alertstate="firing"})
         eval_time: 20m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+          - &ticket {labels: '{severity="ticket"}', value: 1}
 
   - name: a witness is away for a moment
     interval: 1m
@@ -66,9 +64,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoWitnessFails", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: decrypting fails once
     interval: 1m
@@ -88,9 +84,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoSecretVoteStuck", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
 
   - name: ballots are accepted and repeated
     interval: 1m
@@ -114,9 +108,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoVotesTurnedAway", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
 
   - name: no ballot fails
     interval: 1m
@@ -136,9 +128,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoVotesFail", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: three live updates in a hundred are late
     interval: 1m
@@ -162,9 +152,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoLiveVotesLate", alertstate="firing"})
         eval_time: 40m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: one person watches too many votes
     interval: 1m
@@ -186,9 +174,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoLiveVotesTurnedAway", alertstate="firing"})
         eval_time: 40m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: a start waits a minute
     interval: 1m
@@ -208,9 +194,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoProposalStartsLate", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: every action succeeds
     interval: 1m
@@ -232,9 +216,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoExecutionFaltered", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: an electorate failed twice
     interval: 1m
@@ -254,9 +236,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoElectorateFails", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: an event waits thirty seconds
     interval: 1m
@@ -280,9 +260,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoOutboxWaits", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: an event waits 301 seconds
     interval: 1m
@@ -292,11 +270,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoOutboxWaits", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: a consumer is 1000 events behind
     interval: 1m
@@ -316,9 +290,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoConsumerLags", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: a consumer is 20001 events behind
     interval: 1m
@@ -328,11 +300,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoConsumerLags", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: a dead letter of yesterday
     interval: 1m
@@ -352,9 +320,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoDeadLetters", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: the replica is two seconds behind
     interval: 1m
@@ -374,9 +340,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoReplicaLags", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: the replica responds
     interval: 1m
@@ -396,9 +360,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoReplicaAway", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: the clock is half a second off
     interval: 1m
@@ -418,9 +380,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoClockOff", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: no thread waits for a connection
     interval: 1m
@@ -440,9 +400,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoConnectionsShort", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: few calls to Redis fail
     interval: 1m
@@ -462,9 +420,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoRedisAway", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: few requests are refused
     interval: 1m
@@ -486,9 +442,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoRequestsTurnedAway", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: a script meets its limit for two minutes
     interval: 1m
@@ -508,9 +462,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoCallersLimited", alertstate="firing"})
         eval_time: 13m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: sign-ins succeed and fail
     interval: 1m
@@ -532,9 +484,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoSignInsTurnedAway", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: the heap is 90 % full after a collection
     interval: 1m
@@ -554,9 +504,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoHeapFull", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: one of two gateways knows a ready instance
     interval: 1m
@@ -580,9 +528,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoServiceUnreachable", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
 
   - name: no gateway knows a ready instance of notification-service
     interval: 1m
@@ -594,9 +540,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoServiceUnreachable", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: mail is paused for a few minutes
     interval: 1m
@@ -616,9 +560,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoMailPaused", alertstate="firing"})
         eval_time: 35m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: one mail waits for its second try while others are sent
     interval: 1m
@@ -642,9 +584,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoMailWaits", alertstate="firing"})
         eval_time: 60m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: media-service is not running
     interval: 1m
@@ -662,9 +602,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoServiceAbsent", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: no gateway knows a ready instance of media-service
     interval: 1m
@@ -676,9 +614,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoServiceUnreachable", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: one upload in fifty fails, and bad files are refused
     interval: 1m
@@ -704,9 +640,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoUploadsFail", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: uploads were refused for lack of space two hours ago
     interval: 1m
@@ -728,9 +662,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoFileStorageFull", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: a damaged picture ends a process
     interval: 1m
@@ -750,9 +682,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoDecodersLost", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: last night's backup is there
     interval: 1m
@@ -786,9 +716,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoBackupOverdue", alertstate="firing"})
         eval_time: 60m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: a process of another system does not respond
     interval: 1m
@@ -814,9 +742,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoInstanceDown", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: all services are running
     interval: 1m
@@ -854,9 +780,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoServiceAbsent", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: voting-service is not running
     interval: 1m
@@ -874,9 +798,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoServiceAbsent", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
 
   - name: a process started twice
     interval: 1m
@@ -896,6 +818,4 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoRestarts", alertstate="firing"})
         eval_time: 20m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]

@@ -23,8 +23,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoCpuBusy", alertstate="firing"})
         eval_time: 30m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+          - &ticket {labels: '{severity="ticket"}', value: 1}
 
   - name: processors at 91 %
     interval: 1m
@@ -35,10 +34,8 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoCpuBusy", alertstate="firing"})
         eval_time: 30m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+          - *ticket
+          - &page {labels: '{severity="page"}', value: 1}
 
   - name: memory at 90 %
     interval: 1m
@@ -62,9 +59,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoMemoryFull", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: memory at 96 %
     interval: 1m
@@ -76,11 +71,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoMemoryFull", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: disk at 89 %
     interval: 1m
@@ -100,9 +91,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoDiskBusy", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: disk at 96 %
     interval: 1m
@@ -112,11 +101,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoDiskBusy", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: network at 79 %
     interval: 1m
@@ -144,9 +129,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoNetworkBusy", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: network at 91 %
     interval: 1m
@@ -160,8 +143,4 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoNetworkBusy", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]

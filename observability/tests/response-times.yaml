@@ -39,8 +39,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoHealthCheckSlow", alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+          - &ticket {labels: '{severity="ticket"}', value: 1}
 
   - name: health, 10 of 100 beyond the critical threshold
     interval: 1m
@@ -59,10 +58,8 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoHealthCheckSlow", alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+          - *ticket
+          - &page {labels: '{severity="page"}', value: 1}
 
   - name: login, 96 of 100 within the warning threshold
     interval: 1m
@@ -98,9 +95,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoLoginSlow", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: login, 10 of 100 beyond the critical threshold
     interval: 1m
@@ -118,11 +113,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoLoginSlow", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: proposal-list, 96 of 100 within the warning threshold
     interval: 1m
@@ -158,9 +149,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoProposalListSlow", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: proposal-list, 10 of 100 beyond the critical threshold
     interval: 1m
@@ -178,11 +167,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoProposalListSlow", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: vote, 96 of 100 within the warning threshold
     interval: 1m
@@ -218,9 +203,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoVoteSlow", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: vote, 10 of 100 beyond the critical threshold
     interval: 1m
@@ -238,11 +221,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoVoteSlow", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: upload, 96 of 100 within the warning threshold
     interval: 1m
@@ -278,9 +257,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoUploadSlow", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: upload, 10 of 100 beyond the critical threshold
     interval: 1m
@@ -298,11 +275,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoUploadSlow", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: three phones on a slow line
     interval: 1m

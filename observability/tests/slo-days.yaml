@@ -17,8 +17,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsSlowly", alertstate="firing"})
         eval_time: 2d1m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+          - &ticket {labels: '{severity="ticket"}', value: 1}
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurns", alertstate="firing"})
         eval_time: 2d1m
         exp_samples: []
@@ -33,9 +32,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetShrinks", alertstate="firing"})
         eval_time: 4d1m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsSlowly", alertstate="firing"})
         eval_time: 4d1m
         exp_samples: []
@@ -71,9 +68,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsSlowly", alertstate="firing"})
         eval_time: 2d1m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurns", alertstate="firing"})
         eval_time: 2d1m
         exp_samples: []
@@ -88,9 +83,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetShrinks", alertstate="firing"})
         eval_time: 4d1m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsSlowly", alertstate="firing"})
         eval_time: 4d1m
         exp_samples: []
@@ -126,9 +119,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsSlowly", alertstate="firing"})
         eval_time: 2d1m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurns", alertstate="firing"})
         eval_time: 2d1m
         exp_samples: []
@@ -143,9 +134,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetShrinks", alertstate="firing"})
         eval_time: 4d1m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsSlowly", alertstate="firing"})
         eval_time: 4d1m
         exp_samples: []

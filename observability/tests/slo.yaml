@@ -14,8 +14,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsFast", alertstate="firing"})
         eval_time: 2h
         exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+          - &page {labels: '{severity="page"}', value: 1}
 
   - name: reads fail 14 times too often, for two hours
     interval: 5m
@@ -39,9 +38,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurns", alertstate="firing"})
         eval_time: 8h
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsFast", alertstate="firing"})
         eval_time: 8h
         exp_samples: []
@@ -56,9 +53,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsFast", alertstate="firing"})
         eval_time: 2h
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
 
   - name: votes fail 14 times too often, for two hours
     interval: 5m
@@ -82,9 +77,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurns", alertstate="firing"})
         eval_time: 8h
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsFast", alertstate="firing"})
         eval_time: 8h
         exp_samples: []
@@ -99,9 +92,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsFast", alertstate="firing"})
         eval_time: 2h
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
 
   - name: tallies fail 14 times too often, for two hours
     interval: 5m
@@ -125,9 +116,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurns", alertstate="firing"})
         eval_time: 8h
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsFast", alertstate="firing"})
         eval_time: 8h
         exp_samples: []
@@ -142,9 +131,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsFast", alertstate="firing"})
         eval_time: 1h
-        exp_samples:
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*page]
       - expr: count by (severity) (ALERTS{alertname="DaoErrorBudgetBurnsFast", alertstate="firing"})
         eval_time: 1h20m
         exp_samples: []

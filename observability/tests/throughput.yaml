@@ -27,8 +27,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoFewRequests", alertstate="firing"})
         eval_time: 40m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+          - &ticket {labels: '{severity="ticket"}', value: 1}
 
   - name: 99 of 1000 expected requests per second
     interval: 1m
@@ -41,10 +40,8 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoFewRequests", alertstate="firing"})
         eval_time: 40m
         exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+          - *ticket
+          - &page {labels: '{severity="page"}', value: 1}
 
   - name: one request per second without an expected rate
     interval: 1m
@@ -84,9 +81,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoFewUsers", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: 499 of 5000 expected users
     interval: 1m
@@ -100,11 +95,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoFewUsers", alertstate="firing"})
         eval_time: 30m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: few users without an expected number
     interval: 1m
@@ -142,9 +133,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoManyDatabaseConnections", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: 201 connections
     interval: 1m
@@ -156,11 +145,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoManyDatabaseConnections", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: 81 % hits
     interval: 1m
@@ -184,9 +169,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoFewCacheHits", alertstate="firing"})
         eval_time: 35m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
+        exp_samples: [*ticket]
 
   - name: 69 % hits
     interval: 1m
@@ -198,11 +181,7 @@ tests:
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="DaoFewCacheHits", alertstate="firing"})
         eval_time: 35m
-        exp_samples:
-          - labels: '{severity="ticket"}'
-            value: 1
-          - labels: '{severity="page"}'
-            value: 1
+        exp_samples: [*ticket, *page]
 
   - name: no hits of a few lookups
     interval: 1m

@@ -34,9 +34,16 @@ record RuleCase(String alert, Set<String> firing) {
         String alert = first(ALERT, expectation.path("expr").asText());
         Set<String> firing =
                 stream(expectation.path("exp_samples"))
-                        .map(sample -> first(SEVERITY, sample.path("labels").asText()))
+                        .map(RuleCase::severity)
                         .collect(Collectors.toUnmodifiableSet());
         return new RuleCase(alert, firing);
+    }
+
+    /** Jackson reads an alias such as {@code *page} as its name, which is the severity. */
+    private static String severity(JsonNode sample) {
+        return sample.isTextual()
+                ? sample.asText()
+                : first(SEVERITY, sample.path("labels").asText());
     }
 
     private static String first(Pattern pattern, String text) {
