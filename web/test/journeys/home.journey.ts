@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { idOf } from "../mock/data.mjs";
 import { ApiError } from "../mock/server.mjs";
 import { expectAccessible, journey, TRANSLATIONS } from "./harness";
+import { layoutShift, watchLayoutShifts } from "./layout-checks";
 
 const { open, mock } = journey();
 
@@ -102,14 +103,7 @@ describe("the start page", () => {
       ...(as && { as }),
       viewport: { width: 360, height: 740 },
       before: async (one) => {
-        await one.addInitScript(() => {
-          Object.assign(window, { jumped: 0 });
-          new PerformanceObserver((list) => {
-            for (const entry of list.getEntries() as (PerformanceEntry & { value: number })[]) {
-              Object.assign(window, { jumped: Reflect.get(window, "jumped") + entry.value });
-            }
-          }).observe({ type: "layout-shift", buffered: true });
-        });
+        await watchLayoutShifts(one);
         // Slow enough that each answer is drawn by itself.
         await one.route("**/api/**", async (route) => {
           await new Promise((done) => setTimeout(done, 400));
@@ -120,7 +114,7 @@ describe("the start page", () => {
 
     await page.locator(".vote-card").first().waitFor();
     await page.getByText("Harbour Collective").first().waitFor();
-    expect(await page.evaluate(() => Reflect.get(window, "jumped"))).toBeLessThan(0.01);
+    expect(await layoutShift(page)).toBeLessThan(0.01);
   });
 
   it("explains an error and tries again by itself", async () => {

@@ -1,4 +1,4 @@
-// Layout checks that axe does not make: sideways scrolling, broken words, and inconsistent buttons.
+// Layout checks that axe does not make: sideways scrolling, broken words, inconsistent buttons, and shifts.
 import type { Page } from "playwright-core";
 
 /** A weight of a token community. */
@@ -74,3 +74,17 @@ export function mixedButtons(page: Page): Promise<string[]> {
     );
   });
 }
+
+/** Adds up the layout shifts of each document that the page loads, in `window.jumped`. */
+export async function watchLayoutShifts(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    Object.assign(window, { jumped: 0 });
+    new PerformanceObserver((list) => {
+      for (const entry of list.getEntries() as (PerformanceEntry & { value: number })[]) {
+        Object.assign(window, { jumped: Reflect.get(window, "jumped") + entry.value });
+      }
+    }).observe({ type: "layout-shift", buffered: true });
+  });
+}
+
+export const layoutShift = (page: Page): Promise<number> => page.evaluate(() => Reflect.get(window, "jumped"));

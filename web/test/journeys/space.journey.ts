@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { invitation } from "../mock/community.mjs";
 import { idOf } from "../mock/data.mjs";
 import { expectAccessible, journey, TRANSLATIONS } from "./harness";
+import { layoutShift, watchLayoutShifts } from "./layout-checks";
 
 const { open, mock } = journey();
 
@@ -213,14 +214,7 @@ describe("a member", () => {
 describe("while it is loaded", () => {
   /** How far things move that were there already, as browsers measure it. */
   const watch = async (page: Page) => {
-    await page.addInitScript(() => {
-      Object.assign(window, { jumped: 0 });
-      new PerformanceObserver((list) => {
-        for (const entry of list.getEntries() as (PerformanceEntry & { value: number })[]) {
-          Object.assign(window, { jumped: Reflect.get(window, "jumped") + entry.value });
-        }
-      }).observe({ type: "layout-shift", buffered: true });
-    });
+    await watchLayoutShifts(page);
     // Slow, and each answer by itself.
     let asked = 0;
     await page.route("**/api/**", async (route) => {
@@ -241,7 +235,7 @@ describe("while it is loaded", () => {
     const page = await open(path, { ...(as && { as }), viewport: { width: 360, height: 740 }, before: watch });
 
     await page.waitForLoadState("networkidle");
-    expect(await page.evaluate(() => Reflect.get(window, "jumped"))).toBeLessThan(0.01);
+    expect(await layoutShift(page)).toBeLessThan(0.01);
   });
 });
 

@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { SYSTEMS } from "../vote-fixtures.mjs";
 import { expectAccessible, journey } from "./harness";
+import { layoutShift, watchLayoutShifts } from "./layout-checks";
 
 const { open, mock } = journey();
 const PHONE = { viewport: { width: 320, height: 640 } };
@@ -46,16 +47,9 @@ async function loadVoteLast(page: Page) {
     }
   });
   page.on("requestfinished", (request) => others.delete(request.url()));
-  await page.addInitScript(() => {
-    Object.assign(window, { jumped: 0 });
-    new PerformanceObserver((list) => {
-      for (const entry of list.getEntries() as (PerformanceEntry & { value: number })[]) {
-        Object.assign(window, { jumped: Reflect.get(window, "jumped") + entry.value });
-      }
-    }).observe({ type: "layout-shift", buffered: true });
-  });
+  await watchLayoutShifts(page);
   await page.route(late, (route) => isRest.then(() => route.continue()));
-  const jumped = (): Promise<number> => page.evaluate(() => Reflect.get(window, "jumped"));
+  const jumped = (): Promise<number> => layoutShift(page);
   /** Whether all other parts are painted. An answer can lead to the next request, so none may begin meanwhile. */
   const isRestPainted = async () => {
     const before = others.size === 0 ? asked : -1;

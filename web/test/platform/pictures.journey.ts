@@ -2,6 +2,7 @@
 import type { Page, Request } from "playwright-core";
 import { expect, it } from "vitest";
 import { journeyOnPlatform } from "../journeys/harness";
+import { watchLayoutShifts } from "../journeys/layout-checks";
 import { PHONE, slowDown } from "../launch-browser.mjs";
 
 const { open } = journeyOnPlatform();
@@ -79,14 +80,7 @@ async function visit(path: string): Promise<{ page: Page; log: Log }> {
       }
     });
     await slowDown(page);
-    await page.addInitScript(() => {
-      Object.assign(window, { jumped: 0 });
-      new PerformanceObserver((list) => {
-        for (const entry of list.getEntries() as (PerformanceEntry & { value: number })[]) {
-          Object.assign(window, { jumped: Reflect.get(window, "jumped") + entry.value });
-        }
-      }).observe({ type: "layout-shift", buffered: true });
-    });
+    await watchLayoutShifts(page);
   };
   const page = await open(path, { ...PHONE, before });
   await page.getByText(FIRST).waitFor();
