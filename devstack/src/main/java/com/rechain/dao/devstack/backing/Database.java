@@ -4,6 +4,7 @@ import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.services.Schema;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Properties;
 
 /** A MySQL-compatible server and its administrator's account. */
@@ -37,6 +38,19 @@ public record Database(BackingServer server, Account admin) {
             throw new LaunchException("The MySQL driver does not accept its own address.");
         }
         return connection;
+    }
+
+    /** Runs statements as the administrator. {@code purpose} follows "Failed to" in the error. */
+    public void execute(String purpose, String... statements) {
+        try (Connection connection = connect();
+                Statement sql = connection.createStatement()) {
+            for (String statement : statements) {
+                sql.execute(statement);
+            }
+        } catch (SQLException e) {
+            throw new LaunchException(
+                    "Failed to %s on %s: %s".formatted(purpose, server.name(), e.getMessage()), e);
+        }
     }
 
     /** Whether the account can log in. */

@@ -3,10 +3,6 @@ package com.rechain.dao.devstack.container;
 import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.devstack.backing.Secrets;
-import com.rechain.dao.devstack.launch.LaunchException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * Sets up replication between two new MySQL servers by global transaction ids. It continues by
@@ -25,15 +21,15 @@ final class MySqlReplication {
     }
 
     void connect(Database primary, Database replica) {
-        execute(
-                primary,
+        primary.execute(
+                "set up replication",
                 // Changes from the installation of either server must not be replicated.
                 "RESET BINARY LOGS AND GTIDS",
                 "CREATE USER '%s'@'%%' IDENTIFIED BY '%s'"
                         .formatted(account.name(), account.password()),
                 "GRANT REPLICATION SLAVE ON *.* TO '%s'@'%%'".formatted(account.name()));
-        execute(
-                replica,
+        replica.execute(
+                "set up replication",
                 "RESET BINARY LOGS AND GTIDS",
                 """
                 CHANGE REPLICATION SOURCE TO SOURCE_HOST='%s', SOURCE_PORT=3306, SOURCE_USER='%s', SOURCE_PASSWORD='%s',
@@ -43,19 +39,5 @@ final class MySqlReplication {
                         .formatted(ContainerSpec.PRIMARY, account.name(), account.password()),
                 "START REPLICA",
                 "SET PERSIST super_read_only = ON");
-    }
-
-    private static void execute(Database database, String... statements) {
-        try (Connection connection = database.connect();
-                Statement sql = connection.createStatement()) {
-            for (String statement : statements) {
-                sql.execute(statement);
-            }
-        } catch (SQLException e) {
-            throw new LaunchException(
-                    "Failed to set up replication on %s: %s"
-                            .formatted(database.server().name(), e.getMessage()),
-                    e);
-        }
     }
 }

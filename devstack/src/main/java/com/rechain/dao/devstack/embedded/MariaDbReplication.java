@@ -3,10 +3,6 @@ package com.rechain.dao.devstack.embedded;
 import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.devstack.backing.Secrets;
-import com.rechain.dao.devstack.launch.LaunchException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * Sets up replication with global transaction ids. The replica stores its position with its data,
@@ -22,16 +18,16 @@ final class MariaDbReplication {
     }
 
     void allowAt(Database primary) {
-        execute(
-                primary,
+        primary.execute(
+                "set up replication",
                 "CREATE USER IF NOT EXISTS '%s'@'%%' IDENTIFIED BY '%s'"
                         .formatted(account.name(), account.password()),
                 "GRANT REPLICATION SLAVE ON *.* TO '%s'@'%%'".formatted(account.name()));
     }
 
     void follow(Database primary, Database replica) {
-        execute(
-                replica,
+        replica.execute(
+                "set up replication",
                 "STOP SLAVE",
                 """
                 CHANGE MASTER TO MASTER_HOST='127.0.0.1', MASTER_PORT=%d, MASTER_USER='%s', MASTER_PASSWORD='%s',
@@ -39,19 +35,5 @@ final class MariaDbReplication {
                 """
                         .formatted(primary.server().port(), account.name(), account.password()),
                 "START SLAVE");
-    }
-
-    private static void execute(Database database, String... statements) {
-        try (Connection connection = database.connect();
-                Statement sql = connection.createStatement()) {
-            for (String statement : statements) {
-                sql.execute(statement);
-            }
-        } catch (SQLException e) {
-            throw new LaunchException(
-                    "Failed to set up replication on %s: %s"
-                            .formatted(database.server().name(), e.getMessage()),
-                    e);
-        }
     }
 }

@@ -1,6 +1,5 @@
 package com.rechain.dao.gateway.health;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.gateway.http.Call;
 import com.rechain.dao.gateway.http.GatewayResponses;
@@ -9,6 +8,7 @@ import com.rechain.dao.gateway.route.Service;
 import com.rechain.dao.gateway.upstream.Instance;
 import com.rechain.dao.gateway.upstream.Readiness;
 import com.rechain.dao.gateway.upstream.Upstreams;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import io.vertx.core.http.HttpHeaders;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class HealthPage implements LocalPage {
         call.response().putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
         call.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         int status = worst == State.DOWN ? 503 : 200;
-        GatewayResponses.send(call, status, json(new Health(worst, services)));
+        GatewayResponses.send(call, status, UncheckedJson.bytes(JSON, new Health(worst, services)));
     }
 
     /** What the state of a service means for the platform. */
@@ -64,14 +64,6 @@ public final class HealthPage implements LocalPage {
         State state =
                 ready == 0 ? State.DOWN : ready < instances.size() ? State.DEGRADED : State.UP;
         return new ServiceState(state, ready, instances.size());
-    }
-
-    private static byte[] json(Health health) {
-        try {
-            return JSON.writeValueAsBytes(health);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write the health page", e);
-        }
     }
 
     /** The response body. */

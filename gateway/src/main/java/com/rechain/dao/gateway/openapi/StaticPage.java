@@ -3,11 +3,10 @@ package com.rechain.dao.gateway.openapi;
 import com.rechain.dao.gateway.http.Call;
 import com.rechain.dao.gateway.http.GatewayResponses;
 import com.rechain.dao.gateway.http.LocalPage;
+import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.request.IfNoneMatch;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -61,11 +60,7 @@ final class StaticPage implements LocalPage {
     }
 
     private static String sha256(byte[] content) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
-            return HexFormat.of().formatHex(hash, 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JDK has no SHA-256", e);
-        }
+        byte[] hash = Digests.sha256().digest(content);
+        return HexFormat.of().formatHex(hash, 0, 16);
     }
 }

@@ -3,10 +3,10 @@ package com.rechain.dao.media.address;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.media.MediaConfig;
+import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.platform.runtime.InternalConfig;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,8 +14,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,21 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class SignedAddresses {
-    private static final String ALGORITHM = "HmacSHA256";
     private static final String PURPOSE = "dao-media-address";
 
-    private final SecretKeySpec key;
+    private final byte[] key;
     private final Duration validFor;
     private final Clock clock;
 
     SignedAddresses(MediaConfig config, InternalConfig internal, Clock clock) {
         String source = config.signingSecret().or(internal::secret).orElse("");
-        this.key =
-                new SecretKeySpec(
-                        mac(
-                                new SecretKeySpec(("dao:" + source).getBytes(UTF_8), ALGORITHM),
-                                PURPOSE),
-                        ALGORITHM);
+        this.key = Digests.hmacSha256(("dao:" + source).getBytes(UTF_8), PURPOSE.getBytes(UTF_8));
         this.validFor = config.signedFor();
         this.clock = clock;
     }
@@ -79,17 +71,6 @@ public class SignedAddresses {
     private String signature(FileKey file, long until) {
         return Base64.getUrlEncoder()
                 .withoutPadding()
-                .encodeToString(mac(key, file + "\n" + until));
-    }
-
-    private static byte[] mac(SecretKeySpec key, String text) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(
-                    "Failed to sign, although every JDK has HMAC-SHA256", e);
-        }
+                .encodeToString(Digests.hmacSha256(key, (file + "\n" + until).getBytes(UTF_8)));
     }
 }

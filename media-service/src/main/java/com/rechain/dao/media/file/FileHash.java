@@ -1,5 +1,6 @@
 package com.rechain.dao.media.file;
 
+import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.id.Ids;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
@@ -29,7 +29,7 @@ public final class FileHash {
      * @param placeId the space, or the person if it is a picture for a profile
      */
     public static String of(UUID placeId, Path received) {
-        MessageDigest content = sha256();
+        MessageDigest content = Digests.sha256();
         try (InputStream in = new DigestInputStream(Files.newInputStream(received), content)) {
             in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
@@ -39,7 +39,7 @@ public final class FileHash {
     }
 
     static String of(UUID placeId, byte[] sha256OfContent) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         digest.update(Ids.toBytes(placeId));
         return base32(digest.digest(sha256OfContent));
     }
@@ -53,13 +53,5 @@ public final class FileHash {
             text.append(ALPHABET.charAt(two >> (16 - BITS_OF_A_LETTER - bit % 8) & 31));
         }
         return text.toString();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JDK has no SHA-256", e);
-        }
     }
 }

@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.box;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,20 +13,12 @@ final class TextListJson {
     private TextListJson() {}
 
     static String json(List<String> texts) {
-        try {
-            return JSON.writeValueAsString(texts);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a list of texts cannot be written as JSON", e);
-        }
+        return UncheckedJson.text(JSON, texts);
     }
 
     static List<String> read(@Nullable String json) {
-        try {
-            return json == null
-                    ? List.of()
-                    : JSON.readValue(json, new TypeReference<List<String>>() {});
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the stored texts of a box are not valid JSON", e);
-        }
+        return json == null
+                ? List.of()
+                : UncheckedJson.read(JSON, json, new TypeReference<List<String>>() {});
     }
 }

@@ -1,8 +1,7 @@
 package com.rechain.dao.gateway.http.header;
 
+import com.rechain.dao.platform.encoding.Digests;
 import io.vertx.core.buffer.Buffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 
@@ -14,12 +13,8 @@ public final class EntityTags {
 
     /** A strong tag for {@code body}: equal tags mean equal bytes. */
     public static String of(Buffer body) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(body.getBytes());
-            byte[] kept = Arrays.copyOf(digest, KEPT_BYTES);
-            return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(kept) + '"';
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JDK has no SHA-256", e);
-        }
+        byte[] digest = Digests.sha256().digest(body.getBytes());
+        byte[] kept = Arrays.copyOf(digest, KEPT_BYTES);
+        return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(kept) + '"';
     }
 }

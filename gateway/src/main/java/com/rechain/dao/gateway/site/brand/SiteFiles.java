@@ -2,11 +2,10 @@ package com.rechain.dao.gateway.site.brand;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.rechain.dao.platform.encoding.Digests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -57,12 +56,8 @@ final class SiteFiles {
 
     /** A short name for {@code content}. */
     static String hash(byte[] content) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
-            return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JDK has no SHA-256", e);
-        }
+        byte[] hash = Digests.sha256().digest(content);
+        return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
     }
 
     private static byte[] gzip(byte[] content) {

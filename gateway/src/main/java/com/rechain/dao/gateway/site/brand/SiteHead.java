@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.brand.Rgb;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import java.util.Optional;
 
 /**
@@ -38,7 +39,7 @@ record SiteHead(
         String sheet =
                 styles.map("  <link rel=\"stylesheet\" href=\"%s\">\n"::formatted).orElse("");
         // A name must not end the element.
-        String json = json(data).replace("<", "\\u003c");
+        String json = UncheckedJson.text(JSON, data).replace("<", "\\u003c");
         return replaced(
                 marked,
                 "</head>",
@@ -61,7 +62,7 @@ record SiteHead(
                         .add(image(icon.get(), "192x192"))
                         .add(image(largeIcon.get(), "512x512"));
             }
-            return json(changed);
+            return UncheckedJson.text(JSON, changed);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("The manifest of the web app is not JSON", e);
         }
@@ -73,14 +74,6 @@ record SiteHead(
 
     private static ObjectNode image(String path, String sizes) {
         return object().put("src", path).put("type", "image/png").put("sizes", sizes);
-    }
-
-    private static String json(ObjectNode data) {
-        try {
-            return JSON.writeValueAsString(data);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write the data of the web app", e);
-        }
     }
 
     private static String replaced(String page, String part, String by) {

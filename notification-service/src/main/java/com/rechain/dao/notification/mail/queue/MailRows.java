@@ -1,8 +1,8 @@
 package com.rechain.dao.notification.mail.queue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -80,7 +80,13 @@ class MailRows {
             throws SQLException {
         Sql.of(REQUEST)
                 .with(mail.id(), mail.kind(), mail.accountId(), mail.address(), mail.locale())
-                .with(mail.linkId(), write(mail.values()), now, giveUpAt, mail.expiresAt(), now)
+                .with(
+                        mail.linkId(),
+                        UncheckedJson.text(json, mail.values()),
+                        now,
+                        giveUpAt,
+                        mail.expiresAt(),
+                        now)
                 .update(connection);
     }
 
@@ -201,28 +207,12 @@ class MailRows {
                 row.getString("address"),
                 row.getString("locale"),
                 Columns.idOrNull(row, "link_id"),
-                read(row.getString("details")),
+                UncheckedJson.read(json, row.getString("details"), TEXTS),
                 row.getInt("tries") + 1,
                 Columns.instant(row, "give_up_at"),
                 Columns.instantOrNull(row, "expires_at"),
                 claimedUntil,
                 row.getBoolean("caused_pause"),
                 row.getBoolean("delay_reported"));
-    }
-
-    private String write(Map<String, String> values) {
-        try {
-            return json.writeValueAsString(values);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write texts as JSON", e);
-        }
-    }
-
-    private Map<String, String> read(String values) {
-        try {
-            return json.readValue(values, TEXTS);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to read the texts of a mail", e);
-        }
     }
 }

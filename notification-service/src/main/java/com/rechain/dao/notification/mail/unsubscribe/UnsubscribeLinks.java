@@ -4,16 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.runtime.InternalConfig;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class UnsubscribeLinks {
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int SIGNATURE = 16;
     private static final String SEPARATOR = " ";
     private static final String ADDRESS = "@";
     private static final String SEVERAL_KINDS = "*";
 
     private final String publicUrl;
-    private final SecretKeySpec key;
+    private final byte[] key;
 
     /**
      * @param secret signs the links; by default it is derived from the internal secret
@@ -42,11 +39,8 @@ public class UnsubscribeLinks {
         this.publicUrl = publicUrl.replaceAll("/+$", "");
         String source = secret.or(internal::secret).orElse("");
         this.key =
-                new SecretKeySpec(
-                        mac(
-                                new SecretKeySpec(("dao:" + source).getBytes(UTF_8), ALGORITHM),
-                                "dao-unsubscribe".getBytes(UTF_8)),
-                        ALGORITHM);
+                Digests.hmacSha256(
+                        ("dao:" + source).getBytes(UTF_8), "dao-unsubscribe".getBytes(UTF_8));
     }
 
     /** The address of the page for {@code subscription}. */
@@ -100,17 +94,6 @@ public class UnsubscribeLinks {
     }
 
     private byte[] signature(byte[] text) {
-        return Arrays.copyOf(mac(key, text), SIGNATURE);
-    }
-
-    private static byte[] mac(SecretKeySpec key, byte[] text) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return mac.doFinal(text);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(
-                    "Failed to sign, although every JDK has HMAC-SHA256", e);
-        }
+        return Arrays.copyOf(Digests.hmacSha256(key, text), SIGNATURE);
     }
 }

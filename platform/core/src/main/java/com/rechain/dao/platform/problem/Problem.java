@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,10 +119,6 @@ public record Problem(
 
     /** The UTF-8 JSON of this problem. */
     public byte[] toJson() {
-        try {
-            return JSON.writeValueAsBytes(this);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write a problem as JSON", e);
-        }
+        return UncheckedJson.bytes(JSON, this);
     }
 }

@@ -3,11 +3,11 @@ package com.rechain.dao.platform.security;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
+import com.rechain.dao.platform.encoding.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.Key;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +65,7 @@ final class VerifiedTokenCache {
 
     private record Digest(long a, long b, long c, long d) {
         /** Copied for each use, which is cheaper than looking the algorithm up. */
-        private static final MessageDigest EMPTY = sha256();
+        private static final MessageDigest EMPTY = Digests.sha256();
 
         static Digest of(String token) {
             ByteBuffer hash =
@@ -77,15 +77,7 @@ final class VerifiedTokenCache {
             try {
                 return (MessageDigest) EMPTY.clone();
             } catch (CloneNotSupportedException _) {
-                return sha256();
-            }
-        }
-
-        private static MessageDigest sha256() {
-            try {
-                return MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("This JDK has no SHA-256", e);
+                return Digests.sha256();
             }
         }
     }

@@ -1,8 +1,8 @@
 package com.rechain.dao.platform.cache;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.cache.local.CacheStatistics;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.internal.InternalSecret;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -169,14 +169,10 @@ public class CacheAdminRoutes {
     }
 
     private void answer(RoutingContext context, int status, Object body) {
-        try {
-            context.response()
-                    .setStatusCode(status)
-                    .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
-                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                    .end(json.writeValueAsString(body));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write the response as JSON", e);
-        }
+        context.response()
+                .setStatusCode(status)
+                .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                .end(UncheckedJson.text(json, body));
     }
 }

@@ -1,7 +1,6 @@
 package com.rechain.dao.platform.http;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import com.rechain.dao.platform.encoding.Digests;
 import java.util.Arrays;
 import java.util.Base64;
 
@@ -16,12 +15,8 @@ public final class Etags {
 
     /** The tag of {@code bytes}, with its quotes. */
     public static String of(byte[] bytes) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
-            byte[] kept = Arrays.copyOf(digest, KEPT_BYTES);
-            return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(kept) + '"';
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JDK has no SHA-256", e);
-        }
+        byte[] digest = Digests.sha256().digest(bytes);
+        byte[] kept = Arrays.copyOf(digest, KEPT_BYTES);
+        return '"' + Base64.getUrlEncoder().withoutPadding().encodeToString(kept) + '"';
     }
 }

@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.proposal.content;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Converter;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +15,7 @@ public class FrozenSettingsConverter
 
     @Override
     public @Nullable String convertToDatabaseColumn(@Nullable FrozenSettings terms) {
-        try {
-            return terms == null ? null : JSON.writeValueAsString(terms);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(
-                    "Failed to write the terms of a proposal as JSON", e);
-        }
+        return terms == null ? null : UncheckedJson.text(JSON, terms);
     }
 
     @Override
@@ -30,10 +25,6 @@ public class FrozenSettingsConverter
 
     /** The terms in {@code column}. */
     public static @Nullable FrozenSettings read(@Nullable String column) {
-        try {
-            return column == null ? null : JSON.readValue(column, FrozenSettings.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to read the stored terms of a proposal", e);
-        }
+        return column == null ? null : UncheckedJson.read(JSON, column, FrozenSettings.class);
     }
 }

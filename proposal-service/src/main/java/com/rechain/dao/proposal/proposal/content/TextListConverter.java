@@ -1,8 +1,8 @@
 package com.rechain.dao.proposal.proposal.content;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Converter;
 import java.util.List;
@@ -15,11 +15,7 @@ public class TextListConverter implements AttributeConverter<List<String>, Strin
 
     @Override
     public String convertToDatabaseColumn(List<String> texts) {
-        try {
-            return JSON.writeValueAsString(texts);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("Failed to write a list of texts as JSON", e);
-        }
+        return UncheckedJson.text(JSON, texts);
     }
 
     @Override
@@ -29,10 +25,6 @@ public class TextListConverter implements AttributeConverter<List<String>, Strin
 
     /** The texts in {@code column}. */
     public static List<String> read(String column) {
-        try {
-            return List.copyOf(JSON.readValue(column, LIST));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to read a stored list of texts", e);
-        }
+        return List.copyOf(UncheckedJson.read(JSON, column, LIST));
     }
 }

@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.proposal.draft;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.proposal.file.ReferencedFiles;
 import com.rechain.dao.proposal.proposal.Proposal;
@@ -50,10 +50,6 @@ public class VersionRepository {
     }
 
     private String contentOf(Proposal proposal) {
-        try {
-            return json.writeValueAsString(ContentPatch.contentOf(proposal.wording()));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write a wording as JSON", e);
-        }
+        return UncheckedJson.text(json, ContentPatch.contentOf(proposal.wording()));
     }
 }

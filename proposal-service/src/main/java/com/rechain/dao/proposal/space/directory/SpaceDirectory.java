@@ -1,6 +1,5 @@
 package com.rechain.dao.proposal.space.directory;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.cache.Invalidations;
@@ -19,7 +18,6 @@ import com.rechain.dao.proposal.space.SpaceReference;
 import com.rechain.dao.proposal.space.SpaceVisibility;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +38,6 @@ public class SpaceDirectory {
     private final ReplicaReads reads;
     private final SpaceReferenceRepository references;
     private final UserServiceClient users;
-    private final ObjectMapper json;
 
     SpaceDirectory(
             CacheRegistry caches,
@@ -56,7 +53,7 @@ public class SpaceDirectory {
                                 .keyedBy("a space's id", UUID::fromString)
                                 .sharing(
                                         "its slug, name, visibility and whether it is closed",
-                                        new Codec<>(this::write, this::read))
+                                        Codec.json(json, SpaceReference.class))
                                 .living(config.cache().ttl())
                                 .keptUnderLease()
                                 .absentFor(ABSENT_FOR)
@@ -70,7 +67,6 @@ public class SpaceDirectory {
         this.reads = reads;
         this.references = references;
         this.users = users;
-        this.json = json;
     }
 
     /**
@@ -118,21 +114,5 @@ public class SpaceDirectory {
 
     private static String tag(UUID id) {
         return Tags.of("space", id);
-    }
-
-    private byte[] write(SpaceReference space) {
-        try {
-            return json.writeValueAsBytes(space);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write a space reference as JSON", e);
-        }
-    }
-
-    private SpaceReference read(byte[] bytes) {
-        try {
-            return json.readValue(bytes, SpaceReference.class);
-        } catch (IOException e) {
-            throw new IllegalStateException("Failed to read a cached space reference", e);
-        }
     }
 }

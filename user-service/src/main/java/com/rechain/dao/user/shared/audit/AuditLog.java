@@ -1,8 +1,8 @@
 package com.rechain.dao.user.shared.audit;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.id.Ids;
@@ -83,7 +83,7 @@ public class AuditLog {
         Sql insert =
                 Sql.of(INSERT)
                         .with(Ids.next(), kind, actorId, subject.userId(), subject.spaceId())
-                        .with(reason, text(details), clock.instant());
+                        .with(reason, UncheckedJson.text(json, details), clock.instant());
         primary.call(insert::update);
     }
 
@@ -131,23 +131,7 @@ public class AuditLog {
                 Columns.idOrNull(row, "account_id"),
                 Columns.idOrNull(row, "space_id"),
                 row.getString("reason"),
-                details(row.getString("details")),
+                UncheckedJson.read(json, row.getString("details"), DETAILS),
                 Columns.instant(row, "recorded_at"));
-    }
-
-    private String text(Map<String, String> details) {
-        try {
-            return json.writeValueAsString(details);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write the details of an audit entry", e);
-        }
-    }
-
-    private Map<String, String> details(String text) {
-        try {
-            return json.readValue(text, DETAILS);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to read the details of an audit entry", e);
-        }
     }
 }

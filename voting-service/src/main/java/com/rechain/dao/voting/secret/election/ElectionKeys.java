@@ -1,13 +1,11 @@
 package com.rechain.dao.voting.secret.election;
 
+import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.tally.secret.Credential;
 import com.rechain.dao.tally.secret.group.Scalars;
 import java.math.BigInteger;
-import java.security.GeneralSecurityException;
 import java.util.UUID;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The server's secrets for one vote: its part of the key, and the source of the credentials. */
 public record ElectionKeys(BigInteger serverKey, BigInteger ofCredentials) {
@@ -20,13 +18,7 @@ public record ElectionKeys(BigInteger serverKey, BigInteger ofCredentials) {
      * @param voterId as the electorate has frozen it
      */
     public Credential credential(UUID voterId) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(ofCredentials.toByteArray(), "HmacSHA256"));
-            return Credential.of(mac.doFinal(Ids.toBytes(voterId)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has HmacSHA256", e);
-        }
+        return Credential.of(Digests.hmacSha256(ofCredentials.toByteArray(), Ids.toBytes(voterId)));
     }
 
     @Override

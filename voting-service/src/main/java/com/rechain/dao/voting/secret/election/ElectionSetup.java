@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.tally.json.Sha256;
@@ -16,7 +17,6 @@ import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.secret.trustee.TrusteeGroup;
 import com.rechain.dao.voting.secret.trustee.TrusteeRows;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -44,7 +44,7 @@ public class ElectionSetup implements SecretVoteSetup {
     private final class Prepared implements PendingElection {
         private final Box box;
         private final ElectionKeys keys = ElectionKeys.random();
-        private final MessageDigest credentials = sha256();
+        private final MessageDigest credentials = Digests.sha256();
 
         private Prepared(Box box) {
             this.box = box;
@@ -128,13 +128,5 @@ public class ElectionSetup implements SecretVoteSetup {
     @Override
     public PendingElection prepare(Box box) {
         return new Prepared(box);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

@@ -2,20 +2,16 @@ package com.rechain.dao.platform.background.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
+import com.rechain.dao.platform.encoding.Digests;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The keys that webhooks are signed with. Each space has its own key, derived from the configured
  * secret. So a receiver of one space cannot sign for another.
  */
 public final class WebhookKeys {
-    private static final String ALGORITHM = "HmacSHA256";
-
     private final Optional<String> secret;
 
     /**
@@ -39,13 +35,7 @@ public final class WebhookKeys {
     }
 
     private static String mac(String key, String text) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key.getBytes(UTF_8), ALGORITHM));
-            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(
-                    "Failed to sign, although every JDK has HMAC-SHA256", e);
-        }
+        return HexFormat.of()
+                .formatHex(Digests.hmacSha256(key.getBytes(UTF_8), text.getBytes(UTF_8)));
     }
 }

@@ -1,9 +1,9 @@
 package com.rechain.dao.platform.cache.response;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,11 +38,7 @@ public class ResponseCacheFactory {
 
     /** {@code view} as JSON. */
     public byte[] write(Object view) {
-        try {
-            return json.writeValueAsBytes(view);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write a view as JSON", e);
-        }
+        return UncheckedJson.bytes(json, view);
     }
 
     /**

@@ -1,5 +1,7 @@
 package com.rechain.dao.platform.cache.spec;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import java.util.function.Function;
 
 /** Converts values to the bytes that are stored in Redis, and back. */
@@ -9,4 +11,11 @@ public record Codec<V>(Function<V, byte[]> encode, Function<byte[], V> decode) {
      * modified.
      */
     public static final Codec<byte[]> BYTES = new Codec<>(bytes -> bytes, bytes -> bytes);
+
+    /** Stores values of {@code type} as JSON. */
+    public static <V> Codec<V> json(ObjectMapper json, Class<V> type) {
+        return new Codec<>(
+                value -> UncheckedJson.bytes(json, value),
+                bytes -> UncheckedJson.read(json, bytes, type));
+    }
 }

@@ -2,6 +2,7 @@ package com.rechain.dao.platform.http.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.http.Caching;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -80,7 +80,7 @@ public class TableDownloads {
 
     private static MessageDigest write(
             OutputStream output, TableFormat format, TableContent content) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         OutputStream buffered =
                 new BufferedOutputStream(new DigestOutputStream(output, digest), BUFFER);
         TableWriter table = format.open(buffered);
@@ -90,13 +90,5 @@ public class TableDownloads {
         table.finish();
         buffered.flush();
         return digest;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JDK has no SHA-256", e);
-        }
     }
 }

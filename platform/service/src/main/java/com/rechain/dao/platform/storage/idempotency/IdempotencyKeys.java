@@ -2,8 +2,8 @@ package com.rechain.dao.platform.storage.idempotency;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.agroal.api.AgroalDataSource;
@@ -154,16 +154,12 @@ public class IdempotencyKeys {
     }
 
     private @Nullable String body(Response response) {
-        try {
-            return switch (response.getEntity()) {
-                case null -> null;
-                // Text and bytes that a resource returns are JSON already.
-                case String text -> text;
-                case byte[] bytes -> new String(bytes, UTF_8);
-                case Object entity -> json.writeValueAsString(entity);
-            };
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write a response as JSON", e);
-        }
+        return switch (response.getEntity()) {
+            case null -> null;
+            // Text and bytes that a resource returns are JSON already.
+            case String text -> text;
+            case byte[] bytes -> new String(bytes, UTF_8);
+            case Object entity -> UncheckedJson.text(json, entity);
+        };
     }
 }

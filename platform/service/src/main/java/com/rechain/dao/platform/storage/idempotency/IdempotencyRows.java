@@ -1,9 +1,7 @@
 package com.rechain.dao.platform.storage.idempotency;
 
-import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
@@ -37,49 +35,35 @@ public final class IdempotencyRows {
      */
     public static boolean claim(Connection connection, IdempotentRequest request, Instant now)
             throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(CLAIM)) {
-            key(insert, 1, request);
-            insert.setBytes(4, request.hash());
-            Columns.set(insert, 5, now);
-            return insert.executeUpdate() == 1;
-        }
+        return Sql.of(CLAIM)
+                        .with(request.scopeId(), request.callerId(), request.key())
+                        .with(request.hash(), now)
+                        .update(connection)
+                == 1;
     }
 
     /** The stored response for the key of {@code request}. */
     public static Optional<StoredResponse> find(Connection connection, IdempotentRequest request)
             throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(FIND)) {
-            key(select, 1, request);
-            try (ResultSet row = select.executeQuery()) {
-                return row.next()
-                        ? Optional.of(
+        return Sql.of(FIND)
+                .with(request.scopeId(), request.callerId(), request.key())
+                .first(
+                        connection,
+                        row ->
                                 new StoredResponse(
                                         row.getBytes(1),
                                         row.getInt(2),
                                         row.getString(3),
-                                        row.getString(4)))
-                        : Optional.empty();
-            }
-        }
+                                        row.getString(4)));
     }
 
     /** Stores the response for a key that this transaction has claimed. */
     public static void complete(
             Connection connection, IdempotentRequest request, StoredResponse answer)
             throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(COMPLETE)) {
-            update.setInt(1, answer.status());
-            update.setString(2, answer.location());
-            update.setString(3, answer.body());
-            key(update, 4, request);
-            update.executeUpdate();
-        }
-    }
-
-    private static void key(PreparedStatement statement, int first, IdempotentRequest request)
-            throws SQLException {
-        Columns.set(statement, first, request.scopeId());
-        Columns.set(statement, first + 1, request.callerId());
-        statement.setString(first + 2, request.key());
+        Sql.of(COMPLETE)
+                .with(answer.status(), answer.location(), answer.body())
+                .with(request.scopeId(), request.callerId(), request.key())
+                .update(connection);
     }
 }

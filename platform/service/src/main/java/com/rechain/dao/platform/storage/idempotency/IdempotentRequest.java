@@ -1,14 +1,14 @@
 package com.rechain.dao.platform.storage.idempotency;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.rechain.dao.platform.encoding.Digests;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -54,15 +54,9 @@ public record IdempotentRequest(UUID scopeId, UUID callerId, @Nullable String ke
     }
 
     private static byte[] hash(String operation, @Nullable Object body) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(operation.getBytes(StandardCharsets.UTF_8));
-            digest.update((byte) 0);
-            return digest.digest(JSON.writeValueAsBytes(body));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This JDK has no SHA-256", e);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("Failed to write as JSON: " + operation, e);
-        }
+        MessageDigest digest = Digests.sha256();
+        digest.update(operation.getBytes(StandardCharsets.UTF_8));
+        digest.update((byte) 0);
+        return digest.digest(UncheckedJson.bytes(JSON, body));
     }
 }

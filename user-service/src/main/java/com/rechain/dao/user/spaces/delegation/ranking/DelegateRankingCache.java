@@ -1,6 +1,5 @@
 package com.rechain.dao.user.spaces.delegation.ranking;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.cache.TieredCache;
@@ -16,7 +15,6 @@ import com.rechain.dao.user.spaces.delegation.DelegationRows;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -47,7 +45,6 @@ public class DelegateRankingCache {
     private final TieredCache<Key, DelegateRanking> cache;
     private final ReplicaReads reads;
     private final Freshness freshness;
-    private final ObjectMapper json;
     private final Clock clock;
 
     DelegateRankingCache(
@@ -58,7 +55,6 @@ public class DelegateRankingCache {
             Clock clock) {
         this.reads = reads;
         this.freshness = freshness;
-        this.json = json;
         this.clock = clock;
         cache =
                 caches.create(
@@ -68,7 +64,7 @@ public class DelegateRankingCache {
                                         Key::parse)
                                 .sharing(
                                         "the delegates with the most weight",
-                                        new Codec<>(this::write, this::read))
+                                        Codec.json(json, DelegateRanking.class))
                                 .living(TTL)
                                 .upTo(MAX_BYTES)
                                 .taggedBy(DelegateRankingCache::tags)
@@ -159,21 +155,5 @@ public class DelegateRankingCache {
 
     private static List<String> tags(Key key) {
         return List.of(DelegationRows.tag(key.spaceId()), WeightLedger.tag(key.spaceId()));
-    }
-
-    private byte[] write(DelegateRanking ranking) {
-        try {
-            return json.writeValueAsBytes(ranking);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to write a delegate ranking as JSON", e);
-        }
-    }
-
-    private DelegateRanking read(byte[] bytes) {
-        try {
-            return json.readValue(bytes, DelegateRanking.class);
-        } catch (IOException e) {
-            throw new IllegalStateException("Failed to parse a cached delegate ranking", e);
-        }
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.tally.json.Sha256;
 import java.util.EnumSet;
 import java.util.Set;
@@ -30,11 +31,7 @@ public final class CanonicalSettings {
     private CanonicalSettings() {}
 
     public static String text(Settings settings) {
-        try {
-            return JSON.writeValueAsString(ordered(settings));
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("Failed to write settings as JSON", e);
-        }
+        return UncheckedJson.text(JSON, ordered(settings));
     }
 
     public static String hash(String canonical) {
@@ -43,11 +40,7 @@ public final class CanonicalSettings {
 
     /** Parses the result of {@link #text}. */
     public static Settings parse(String canonical) {
-        try {
-            return JSON.readValue(canonical, Settings.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Failed to parse stored settings", e);
-        }
+        return UncheckedJson.read(JSON, canonical, Settings.class);
     }
 
     public static JsonNode tree(Settings settings) {

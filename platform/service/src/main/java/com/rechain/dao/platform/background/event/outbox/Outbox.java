@@ -1,7 +1,7 @@
 package com.rechain.dao.platform.background.event.outbox;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.request.TraceContext;
@@ -84,14 +84,11 @@ public class Outbox {
     public OutboxMessage message(String type, UUID aggregateId, Object payload) {
         String traceparent = CurrentTrace.find().map(TraceContext::traceparent).orElse(null);
         return new OutboxMessage(
-                Ids.next(), type, aggregateId, clock.instant(), traceparent, write(payload));
-    }
-
-    private String write(Object payload) {
-        try {
-            return json.writeValueAsString(payload);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("Failed to write as JSON: " + payload.getClass(), e);
-        }
+                Ids.next(),
+                type,
+                aggregateId,
+                clock.instant(),
+                traceparent,
+                UncheckedJson.text(json, payload));
     }
 }

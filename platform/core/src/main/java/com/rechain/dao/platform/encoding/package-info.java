@@ -1,0 +1,5 @@
+/** Hashes and JSON, without the checked exceptions that no caller can handle. */
+@NullMarked
+package com.rechain.dao.platform.encoding;
+
+import org.jspecify.annotations.NullMarked;
