@@ -96,6 +96,18 @@ class DelegatedVoteIT {
     }
 
     @Test
+    void weightThatADoubleCannotHoldIsTakenBackExactly() {
+        VoterClient whale = VoterClient.of(space.aMember(1_234_567_890_123_456_789L));
+        space.delegate(whale.userId(), five.userId(), "SPACE", 10_000);
+        Proposal proposal = votes.open(Proposal.running(space.id()));
+
+        whale.cast(proposal, 1).then().statusCode(201);
+
+        five.cast(proposal, 2).then().statusCode(201).body("weight", equalTo("30"));
+        scores(proposal, "1234567890123456789", "30");
+    }
+
+    @Test
     void aBallotWithoutWeightMayStillChangeAndCountsNothing() {
         Proposal proposal = votes.open(Proposal.running(space.id()));
         empty.cast(proposal, 1);

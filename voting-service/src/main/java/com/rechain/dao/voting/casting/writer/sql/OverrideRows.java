@@ -6,6 +6,7 @@ import com.rechain.dao.voting.box.ballot.BallotKey;
 import com.rechain.dao.voting.casting.writer.decision.BallotReweighted;
 import com.rechain.dao.voting.casting.writer.decision.DelegationOverrides;
 import com.rechain.dao.voting.casting.writer.decision.FlowKey;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -80,7 +81,8 @@ final class OverrideRows {
             throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(ENTRY)) {
             for (Map.Entry<BallotKey, BigInteger> entry : entries.entrySet()) {
-                Columns.set(update, 1, entry.getValue());
+                // The database would add a text as a DOUBLE, and round it.
+                update.setBigDecimal(1, new BigDecimal(entry.getValue()));
                 Columns.set(update, 2, entry.getKey().proposalId());
                 Columns.set(update, 3, entry.getKey().voterId());
                 update.addBatch();
