@@ -74,7 +74,7 @@ public final class ApiClient {
      * to {@code attempts} times with a pause of a second. Changes get an {@code Idempotency-Key},
      * because such a response can follow a stored change.
      */
-    public ApiClient trying(int attempts) {
+    public ApiClient withAttempts(int attempts) {
         return new ApiClient(http, gateway, headers, attempts);
     }
 
@@ -99,8 +99,9 @@ public final class ApiClient {
     }
 
     /**
-     * Reads a resource and changes that version of it. If {@link #trying} asked for retries, it
-     * begins again after 412: another user was faster, or an attempt without a response was stored.
+     * Reads a resource and changes that version of it. If {@link #withAttempts} asked for retries,
+     * it begins again after 412: another user was faster, or an attempt without a response was
+     * stored.
      *
      * @param change makes the body from the resource as it is
      */
@@ -117,7 +118,7 @@ public final class ApiClient {
     }
 
     /**
-     * Sends a request, with retries if {@link #trying} asked for them.
+     * Sends a request, with retries if {@link #withAttempts} asked for them.
      *
      * @param body a string and bytes are sent as they are, other objects as JSON, null as an empty
      *     body

@@ -19,7 +19,7 @@ public final class DemoData {
     public DemoData(DemoScript script, URI gateway, Clock clock) {
         this.script = script;
         // With retries, because services that have just started may refuse some requests.
-        this.people = new DemoPeople(script, ApiClient.of(gateway).trying(5), clock);
+        this.people = new DemoPeople(script, ApiClient.of(gateway).withAttempts(5), clock);
         this.clock = clock;
     }
 

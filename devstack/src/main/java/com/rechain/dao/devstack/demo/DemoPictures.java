@@ -72,7 +72,7 @@ final class DemoPictures {
         String path = "/api/v1/uploads?spaceId=%s&name=%s".formatted(spaceId, fileName);
         try {
             return Optional.of(
-                    member.trying(ATTEMPTS)
+                    member.withAttempts(ATTEMPTS)
                             .with("Content-Type", "image/png")
                             .post(path, png)
                             .orFail());

@@ -41,7 +41,7 @@ final class TrainingTraffic {
 
     TrainingTraffic(URI gateway) {
         this.gateway = gateway;
-        this.anonymous = ApiClient.of(gateway).trying(5);
+        this.anonymous = ApiClient.of(gateway).withAttempts(5);
     }
 
     /**
@@ -111,7 +111,7 @@ final class TrainingTraffic {
                 return found(n);
             }
             String proposal = proposals.get(n % proposals.size());
-            ApiClient api = member.api().trying(1);
+            ApiClient api = member.api().withAttempts(1);
             return switch (n % KINDS) {
                 case 1, 4, 8, 12, 16 -> api.put(proposal + "/ballot", Map.of("choice", 1 + n % 3));
                 case 2 -> api.post(proposal + "/comments", Map.of("body", "Comment " + n));

@@ -49,13 +49,13 @@ class ApiClientTest {
 
     @Test
     void retriesAfter503() {
-        assertThat(client().trying(2).get("/").status()).isEqualTo(200);
+        assertThat(client().withAttempts(2).get("/").status()).isEqualTo(200);
         assertThat(requests).hasValue(2);
     }
 
     @Test
     void sendsChangesAgainUnderTheSameKey() {
-        client().trying(2).post("/", Map.of());
+        client().withAttempts(2).post("/", Map.of());
 
         assertThat(keys).hasSize(2).doesNotContainNull();
         assertThat(keys.getFirst()).isEqualTo(keys.getLast());
@@ -65,7 +65,7 @@ class ApiClientTest {
     void triesAgainWithoutAResponse() throws IOException {
         int port = server.getAddress().getPort();
         server.stop(0);
-        ApiClient client = ApiClient.of(URI.create("http://127.0.0.1:" + port)).trying(20);
+        ApiClient client = ApiClient.of(URI.create("http://127.0.0.1:" + port)).withAttempts(20);
         CompletableFuture<Integer> status =
                 CompletableFuture.supplyAsync(() -> client.get("/").status());
         requests.set(1);
@@ -86,7 +86,7 @@ class ApiClientTest {
         AtomicInteger version = new AtomicInteger(1);
         server.createContext("/space", exchange -> answerWithVersions(exchange, version));
 
-        Reply reply = client().trying(3).update("PATCH", "/space", _ -> Map.of());
+        Reply reply = client().withAttempts(3).update("PATCH", "/space", _ -> Map.of());
 
         assertThat(reply.status()).isEqualTo(200);
         assertThat(version).hasValue(3);

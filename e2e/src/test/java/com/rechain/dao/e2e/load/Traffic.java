@@ -128,13 +128,13 @@ public final class Traffic implements AutoCloseable {
     private Reply castSomething(SignedIn voter) {
         int choice = ThreadLocalRandom.current().nextInt(1, 4);
         return voter.api()
-                .trying(1)
+                .withAttempts(1)
                 .with("Idempotency-Key", UUID.randomUUID().toString())
                 .put(vote.path() + "/ballot", Map.of("choice", choice));
     }
 
     private Reply readSomething() {
-        ApiClient anyone = Platform.anyone().trying(1);
+        ApiClient anyone = Platform.anyone().withAttempts(1);
         return switch (ThreadLocalRandom.current().nextInt(4)) {
             case 0 -> anyone.get(vote.path());
             case 1 -> anyone.get(vote.path() + "/tally");

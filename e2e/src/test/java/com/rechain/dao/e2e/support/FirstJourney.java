@@ -29,7 +29,7 @@ final class FirstJourney {
      */
     static Optional<String> on(URI platform, List<URI> voting) {
         try {
-            ApiClient anyone = ApiClient.of(platform).trying(Platform.ATTEMPTS);
+            ApiClient anyone = ApiClient.of(platform).withAttempts(Platform.ATTEMPTS);
             new FirstJourney(SignedIn.register(anyone, Community.freshHandle(), Community.PASSWORD))
                     .decide(voting);
             return Optional.empty();

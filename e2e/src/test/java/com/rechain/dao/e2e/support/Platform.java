@@ -50,7 +50,7 @@ public final class Platform {
      * throughout.
      */
     public static ApiClient anyone() {
-        return ApiClient.of(url()).trying(runsAsProcesses() ? 1 : ATTEMPTS);
+        return ApiClient.of(url()).withAttempts(runsAsProcesses() ? 1 : ATTEMPTS);
     }
 
     /** Waits until the processes work again after a fault, so that the next test meets none. */

@@ -98,7 +98,8 @@ public final class ChaosCommand implements PerfCommand {
     }
 
     private List<Round> rounds(Testbed testbed) throws Exception {
-        Space space = Space.create(testbed.platform().anonymous().trying(30), "chaos", "Chaos");
+        Space space =
+                Space.create(testbed.platform().anonymous().withAttempts(30), "chaos", "Chaos");
         List<SignedIn> members = space.members(VOTERS);
         Round.Plan plan = new Round.Plan(seed, Duration.ofSeconds(seconds), rate);
         List<Round> rounds = new ArrayList<>();

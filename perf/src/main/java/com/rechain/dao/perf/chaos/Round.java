@@ -48,7 +48,8 @@ record Round(
             try (Voters voters = new Voters(anonymous, proposal, plan.rate())) {
                 voters.start(members, random);
                 voters.awaitCalm(Instant.now().plus(WARM_UP));
-                String checkpoint = anonymous.trying(30).get("/log/checkpoint").orFail().body();
+                String checkpoint =
+                        anonymous.withAttempts(30).get("/log/checkpoint").orFail().body();
                 Thread.sleep(random.nextInt(1_000));
                 voters.countErrorsFromNow();
                 fault.strike(testbed, plan.length(), random.split());

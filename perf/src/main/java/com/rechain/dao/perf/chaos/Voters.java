@@ -79,7 +79,8 @@ final class Voters implements AutoCloseable {
 
     /** Sends a ballot, perhaps again. A clear answer must never change. */
     private Intent cast(Intent before, int attempts) {
-        ApiClient client = clientOf(before).with("Idempotency-Key", before.key()).trying(attempts);
+        ApiClient client =
+                clientOf(before).with("Idempotency-Key", before.key()).withAttempts(attempts);
         Optional<Reply> reply =
                 send(() ->
                         client.put(

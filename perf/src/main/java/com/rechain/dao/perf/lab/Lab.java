@@ -62,7 +62,9 @@ final class Lab {
             }
             Community community =
                     Community.create(
-                            platform.anonymous().trying(5), prefix, most(RequiredData::voters));
+                            platform.anonymous().withAttempts(5),
+                            prefix,
+                            most(RequiredData::voters));
             List<UUID> shared = shared(community);
             if (url.isEmpty()) {
                 warmUp(platform, community, shared, jobs.path());

@@ -43,7 +43,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         SeedSize size =
                 new SeedSize(voters, 10, 0, 0, 1, Instant.now().truncatedTo(ChronoUnit.DAYS));
         SeedLayout layout = SeededSessions.seed(stores, size);
-        ApiClient anonymous = stores.anonymous().trying(5);
+        ApiClient anonymous = stores.anonymous().withAttempts(5);
         List<String> tokens =
                 each(
                         voters,
@@ -86,7 +86,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
     /** Casts their ballots, four at a time. Returns how many were stored in a second. */
     double cast(List<Voter> some, LongAdder stored) {
         long began = System.nanoTime();
-        ApiClient anonymous = stores.anonymous().trying(5);
+        ApiClient anonymous = stores.anonymous().withAttempts(5);
         Parallel.map(
                 some,
                 one -> {

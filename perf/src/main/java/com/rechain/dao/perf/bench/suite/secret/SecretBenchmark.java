@@ -58,7 +58,7 @@ public final class SecretBenchmark implements Benchmark {
         TemporaryPlatform platform = trial.startUntrained(trial.root());
         BenchElection election =
                 BenchElection.open(platform.databases(), BenchElection.VOTERS, Duration.ofHours(2));
-        Space space = Space.create(platform.anonymous().trying(10), "bench", "Bench");
+        Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");
         BallotRequests open = new BallotRequests(space.members(20), space.openProposals(10));
         List<PlannedRequest> forged = election.forged(FLOOD_RATE * 2);
         LongFunction<PlannedRequest> falseProofs = n -> forged.get((int) (n % forged.size()));

@@ -54,7 +54,7 @@ final class PictureUploads {
         long number = made.getAndIncrement();
         member(number)
                 .api()
-                .trying(ATTEMPTS)
+                .withAttempts(ATTEMPTS)
                 .with("Content-Type", TYPE)
                 .post(path, file(number))
                 .orFail();

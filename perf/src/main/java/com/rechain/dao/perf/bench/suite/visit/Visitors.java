@@ -93,16 +93,16 @@ record Visitors(List<Person> people, Group everyone) {
     /** The first {@code count} people, who are signed in now if they were not. */
     List<Person> signedIn(ApiClient anonymous, int count) {
         List<Person> crowd = people.subList(0, count);
-        ApiClient patient = anonymous.trying(5);
+        ApiClient patient = anonymous.withAttempts(5);
         Parallel.map(crowd, person -> person.token().isEmpty() ? person.signIn(patient) : person);
         return crowd;
     }
 
     /** Opens a vote for everyone, of which all are notified. */
     UUID callVote(ApiClient anonymous) {
-        ApiClient owner = anonymous.as(signedIn(anonymous, 1).getFirst().token()).trying(5);
+        ApiClient owner = anonymous.as(signedIn(anonymous, 1).getFirst().token()).withAttempts(5);
         UUID id = Space.publish(owner, BrowserRequests.draft(everyone.id()));
-        ApiClient last = anonymous.as(people.getLast().signIn(anonymous.trying(5)).token());
+        ApiClient last = anonymous.as(people.getLast().signIn(anonymous.withAttempts(5)).token());
         if (!Await.until(
                 Duration.ofMinutes(2),
                 () -> last.get("/api/v1/notifications").body().contains(id.toString()))) {

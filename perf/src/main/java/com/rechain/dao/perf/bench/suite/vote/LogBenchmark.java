@@ -67,7 +67,7 @@ public final class LogBenchmark implements Benchmark {
     private record Side(Trial trial, String name, BallotRequests ballots, MaxRateSearch climb) {
         static Side warm(Trial trial, Path checkout, String name) {
             TemporaryPlatform platform = trial.startUntrained(checkout);
-            Space space = Space.create(platform.anonymous().trying(10), "bench", "Bench");
+            Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");
             BallotRequests ballots =
                     new BallotRequests(space.members(100), space.openProposals(100));
             URI gateway = platform.gateway();
