@@ -46,8 +46,12 @@ public final class RateLimiter {
         this.longestWaitMillis = config.longestWait().toMillis();
         this.headers = headers;
         this.registry = registry;
-        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::running).tag("state", "running").register(registry);
-        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::waiting).tag("state", "waiting").register(registry);
+        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::running)
+                .tag("state", "running")
+                .register(registry);
+        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::waiting)
+                .tag("state", "waiting")
+                .register(registry);
         // A rate needs a first value of 0.
         for (RequestKind kind : RequestKind.values()) {
             for (Scope scope : Scope.values()) {

@@ -34,7 +34,9 @@ class AccountConcurrencyLimitTest {
         assertThat(gone).hasSize(AccountConcurrencyLimit.AT_A_TIME + 1);
 
         leave(AccountConcurrencyLimit.FLOOD - 1);
-        assertThat(gone).hasSize(AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.FLOOD).isSorted();
+        assertThat(gone)
+                .hasSize(AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.FLOOD)
+                .isSorted();
         assertThat(turns.pause(ada, 1_000)).isZero();
         leave(1);
         gone.clear();

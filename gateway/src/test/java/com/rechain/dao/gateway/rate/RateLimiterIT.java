@@ -75,7 +75,9 @@ class RateLimiterIT {
                                                 .statusCode()));
             }
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> statuses.contains(429) && held.size() >= AccountConcurrencyLimit.AT_A_TIME);
+                    .until(() ->
+                            statuses.contains(429)
+                                    && held.size() >= AccountConcurrencyLimit.AT_A_TIME);
 
             assertThat(vote(gateway, "a")).isEqualTo(201);
             assertThat(found(gateway, 1, TRUSTED.good(), HALL)).containsExactly(201);
@@ -221,13 +223,17 @@ class RateLimiterIT {
         service.respondWith(held::add);
         List<Integer> statuses = new CopyOnWriteArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i <= AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.MOST_WAITING; i++) {
+            for (int i = 0;
+                    i <= AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.MOST_WAITING;
+                    i++) {
                 String proposal = "q" + i;
                 var _ = threads.submit(() -> statuses.add(vote(gateway, proposal)));
             }
             try {
                 await().atMost(Duration.ofMinutes(1))
-                        .until(() -> statuses.contains(429) && held.size() >= AccountConcurrencyLimit.AT_A_TIME);
+                        .until(() ->
+                                statuses.contains(429)
+                                        && held.size() >= AccountConcurrencyLimit.AT_A_TIME);
                 assertThat(held).hasSize(AccountConcurrencyLimit.AT_A_TIME);
             } finally {
                 service.respondWith(request -> request.response().setStatusCode(201).end());

@@ -23,7 +23,8 @@ public final class BackingServicesResource implements QuarkusTestResourceLifecyc
             "quarkus.datasource.%sjdbc.additional-jdbc-properties.queryInterceptors";
     // The hook of the services, and one that records statements for ./dao perf queries.
     private static final String HOOKS =
-            "com.rechain.dao.platform.runtime.measure.QueryTimes," + StatementRecorder.class.getName();
+            "com.rechain.dao.platform.runtime.measure.QueryTimes,"
+                    + StatementRecorder.class.getName();
 
     private String schema = "";
 

@@ -36,7 +36,8 @@ final class RecordedStatements {
     private static final String OURS = "com.rechain.dao.";
     // Classes that every statement passes through do not tell where it comes from.
     private static final Pattern SHARED_SQL_CODE =
-            Pattern.compile("com\\.rechain\\.dao\\.(\\w+|platform\\.storage)\\.(database|sql)\\..*");
+            Pattern.compile(
+                    "com\\.rechain\\.dao\\.(\\w+|platform\\.storage)\\.(database|sql)\\..*");
     private static final StackWalker STACK = StackWalker.getInstance();
 
     private static boolean begun;

@@ -1,6 +1,6 @@
 /**
- * Events between services. {@link com.rechain.dao.platform.background.event.outbox.Outbox} stores an event in
- * the transaction of the change, a relay sends it to Kafka in order, and {@link
+ * Events between services. {@link com.rechain.dao.platform.background.event.outbox.Outbox} stores
+ * an event in the transaction of the change, a relay sends it to Kafka in order, and {@link
  * com.rechain.dao.platform.background.event.EventDispatcher} applies it once at the receiver.
  */
 @NullMarked
