@@ -1,3 +1,4 @@
+# Generated from the service's code; contracts/README.md says how. Do not edit.
 ---
 openapi: 3.1.0
 components:
@@ -290,6 +291,350 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
+  responses:
+    FileInUse:
+      description: file-in-use
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            file-in-use:
+              $ref: "#/components/examples/FileInUse"
+    FileUnsupported:
+      description: file-unsupported
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            file-unsupported:
+              $ref: "#/components/examples/FileUnsupported"
+    Forbidden:
+      description: forbidden
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            forbidden:
+              $ref: "#/components/examples/Forbidden"
+    MalformedRequest:
+      description: malformed-request
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            malformed-request:
+              $ref: "#/components/examples/MalformedRequest"
+    MembershipUnknown:
+      description: membership-unknown
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            membership-unknown:
+              $ref: "#/components/examples/MembershipUnknown"
+    NotFound:
+      description: not-found
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            not-found:
+              $ref: "#/components/examples/NotFound"
+    OtherError:
+      description: Any other error
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    PayloadTooLarge:
+      description: payload-too-large
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            payload-too-large:
+              $ref: "#/components/examples/PayloadTooLarge"
+    RequestTimeout:
+      description: request-timeout
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            request-timeout:
+              $ref: "#/components/examples/RequestTimeout"
+    StateConflict:
+      description: state-conflict
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            state-conflict:
+              $ref: "#/components/examples/StateConflict"
+    StorageFull:
+      description: storage-full
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            storage-full:
+              $ref: "#/components/examples/StorageFull"
+    Unauthenticated:
+      description: unauthenticated
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unauthenticated:
+              $ref: "#/components/examples/Unauthenticated"
+    UnsupportedMediaType:
+      description: unsupported-media-type
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unsupported-media-type:
+              $ref: "#/components/examples/UnsupportedMediaType"
+  examples:
+    DocumentTooLarge:
+      value:
+        type: urn:rechain-dao:problem:document-too-large
+        title: The document is too large when it is unpacked
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: document-too-large
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileDamaged:
+      value:
+        type: urn:rechain-dao:problem:file-damaged
+        title: The file is damaged
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: file-damaged
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileDisguised:
+      value:
+        type: urn:rechain-dao:problem:file-disguised
+        title: The file is something else than it says
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: file-disguised
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileEncrypted:
+      value:
+        type: urn:rechain-dao:problem:file-encrypted
+        title: The document only opens with a password
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: file-encrypted
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileInUse:
+      value:
+        type: urn:rechain-dao:problem:file-in-use
+        title: The file is in use
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: file-in-use
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileInfected:
+      value:
+        type: urn:rechain-dao:problem:file-infected
+        title: The file contains a virus
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: file-infected
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileRemoved:
+      value:
+        type: urn:rechain-dao:problem:file-removed
+        title: Moderators have removed or hidden this file
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: file-removed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileUnsupported:
+      value:
+        type: urn:rechain-dao:problem:file-unsupported
+        title: The file is no picture or document that we accept
+        status: 415
+        detail: Explains what is wrong with this request.
+        code: file-unsupported
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileWithMacros:
+      value:
+        type: urn:rechain-dao:problem:file-with-macros
+        title: The document contains macros or programs
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: file-with-macros
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FileWithScripts:
+      value:
+        type: urn:rechain-dao:problem:file-with-scripts
+        title: The PDF contains scripts or programs
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: file-with-scripts
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Forbidden:
+      value:
+        type: urn:rechain-dao:problem:forbidden
+        title: You are not allowed to do this
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: forbidden
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MalformedRequest:
+      value:
+        type: urn:rechain-dao:problem:malformed-request
+        title: The request is not well formed
+        status: 400
+        detail: Explains what is wrong with this request.
+        code: malformed-request
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MembershipUnknown:
+      value:
+        type: urn:rechain-dao:problem:membership-unknown
+        title: Your membership cannot be checked at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: membership-unknown
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NotFound:
+      value:
+        type: urn:rechain-dao:problem:not-found
+        title: Not found
+        status: 404
+        detail: Explains what is wrong with this request.
+        code: not-found
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PayloadTooLarge:
+      value:
+        type: urn:rechain-dao:problem:payload-too-large
+        title: The request body is too large
+        status: 413
+        detail: Explains what is wrong with this request.
+        code: payload-too-large
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PictureTooLarge:
+      value:
+        type: urn:rechain-dao:problem:picture-too-large
+        title: The picture has too many pixels
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: picture-too-large
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    RequestTimeout:
+      value:
+        type: urn:rechain-dao:problem:request-timeout
+        title: The request took too long to arrive
+        status: 408
+        detail: Explains what is wrong with this request.
+        code: request-timeout
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SpaceClosed:
+      value:
+        type: urn:rechain-dao:problem:space-closed
+        title: The space is closed
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: space-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    StateConflict:
+      value:
+        type: urn:rechain-dao:problem:state-conflict
+        title: The current state does not allow this
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: state-conflict
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    StorageFull:
+      value:
+        type: urn:rechain-dao:problem:storage-full
+        title: There is no space left for files
+        status: 507
+        detail: Explains what is wrong with this request.
+        code: storage-full
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    StorageUnavailable:
+      value:
+        type: urn:rechain-dao:problem:storage-unavailable
+        title: Files cannot be stored or read at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: storage-unavailable
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unauthenticated:
+      value:
+        type: urn:rechain-dao:problem:unauthenticated
+        title: A valid access token is needed
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: unauthenticated
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unavailable:
+      value:
+        type: urn:rechain-dao:problem:unavailable
+        title: The service cannot answer at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: unavailable
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UnsupportedMediaType:
+      value:
+        type: urn:rechain-dao:problem:unsupported-media-type
+        title: The media type of the body is not supported here
+        status: 415
+        detail: Explains what is wrong with this request.
+        code: unsupported-media-type
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UploadQuotaReached:
+      value:
+        type: urn:rechain-dao:problem:upload-quota-reached
+        title: The limit for uploads is reached
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: upload-quota-reached
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UploadsBusy:
+      value:
+        type: urn:rechain-dao:problem:uploads-busy
+        title: Too many files are being uploaded at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: uploads-busy
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    VirusCheckUnavailable:
+      value:
+        type: urn:rechain-dao:problem:virus-check-unavailable
+        title: The file cannot be checked for viruses at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: virus-check-unavailable
+        traceId: 0af7651916cd43dd8448eb211c80319c
+  parameters:
+    Id:
+      name: id
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    UploadComplete:
+      name: Upload-Complete
+      in: header
+      schema:
+        type: string
 tags:
 - name: files
 - name: uploads
@@ -318,109 +663,28 @@ paths:
                 type: string
                 format: binary
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: "unavailable, membership-unknown"
+          description: unavailable; membership-unknown
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Unavailable"
                 membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/uploads:
@@ -444,10 +708,7 @@ paths:
         in: query
         schema:
           $ref: "#/components/schemas/UUID"
-      - name: Upload-Complete
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/UploadComplete"
       - name: Upload-Length
         in: header
         schema:
@@ -474,35 +735,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Upload"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
           description: forbidden; upload-quota-reached
           content:
@@ -511,51 +746,13 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Forbidden"
                 upload-quota-reached:
-                  value:
-                    type: urn:rechain-dao:problem:upload-quota-reached
-                    title: The limit for uploads is reached
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: upload-quota-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UploadQuotaReached"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "408":
-          description: request-timeout
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                request-timeout:
-                  value:
-                    type: urn:rechain-dao:problem:request-timeout
-                    title: The request took too long to arrive
-                    status: 408
-                    detail: Explains what is wrong with this request.
-                    code: request-timeout
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/RequestTimeout"
         "409":
           description: space-closed; file-removed
           content:
@@ -564,51 +761,13 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 file-removed:
-                  value:
-                    type: urn:rechain-dao:problem:file-removed
-                    title: Moderators have removed or hidden this file
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: file-removed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileRemoved"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: file-unsupported
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                file-unsupported:
-                  value:
-                    type: urn:rechain-dao:problem:file-unsupported
-                    title: The file is no picture or document that we accept
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: file-unsupported
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/FileUnsupported"
         "422":
           description: file-disguised; file-damaged; picture-too-large; file-with-scripts;
             file-with-macros; file-encrypted; document-too-large; file-infected
@@ -618,69 +777,21 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 file-disguised:
-                  value:
-                    type: urn:rechain-dao:problem:file-disguised
-                    title: The file is something else than it says
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-disguised
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileDisguised"
                 file-damaged:
-                  value:
-                    type: urn:rechain-dao:problem:file-damaged
-                    title: The file is damaged
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-damaged
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileDamaged"
                 picture-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:picture-too-large
-                    title: The picture has too many pixels
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: picture-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/PictureTooLarge"
                 file-with-scripts:
-                  value:
-                    type: urn:rechain-dao:problem:file-with-scripts
-                    title: The PDF contains scripts or programs
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-with-scripts
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileWithScripts"
                 file-with-macros:
-                  value:
-                    type: urn:rechain-dao:problem:file-with-macros
-                    title: The document contains macros or programs
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-with-macros
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileWithMacros"
                 file-encrypted:
-                  value:
-                    type: urn:rechain-dao:problem:file-encrypted
-                    title: The document only opens with a password
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-encrypted
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileEncrypted"
                 document-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:document-too-large
-                    title: The document is too large when it is unpacked
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: document-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/DocumentTooLarge"
                 file-infected:
-                  value:
-                    type: urn:rechain-dao:problem:file-infected
-                    title: The file contains a virus
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-infected
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileInfected"
         "503":
           description: uploads-busy; storage-unavailable; virus-check-unavailable;
             membership-unknown
@@ -690,58 +801,17 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 uploads-busy:
-                  value:
-                    type: urn:rechain-dao:problem:uploads-busy
-                    title: Too many files are being uploaded at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: uploads-busy
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UploadsBusy"
                 storage-unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:storage-unavailable
-                    title: Files cannot be stored or read at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: storage-unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StorageUnavailable"
                 virus-check-unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:virus-check-unavailable
-                    title: The file cannot be checked for viruses at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: virus-check-unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/VirusCheckUnavailable"
                 membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/MembershipUnknown"
         "507":
-          description: storage-full
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                storage-full:
-                  value:
-                    type: urn:rechain-dao:problem:storage-full
-                    title: There is no space left for files
-                    status: 507
-                    detail: Explains what is wrong with this request.
-                    code: storage-full
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/StorageFull"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/uploads/addresses:
@@ -767,101 +837,19 @@ paths:
               schema:
                 $ref: "#/components/schemas/FileAddresses"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/uploads/{id}:
@@ -890,80 +878,16 @@ paths:
         "204":
           description: It is removed
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: moderators need a reason"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
-          description: file-in-use
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                file-in-use:
-                  value:
-                    type: urn:rechain-dao:problem:file-in-use
-                    title: The file is in use
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: file-in-use
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/FileInUse"
         "503":
           description: membership-unknown; unavailable
           content:
@@ -972,27 +896,11 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/MembershipUnknown"
                 unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Unavailable"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     head:
@@ -1002,80 +910,20 @@ paths:
       tags:
       - uploads
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "204":
           description: The headers tell how far it is
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -1085,11 +933,7 @@ paths:
       tags:
       - uploads
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The file
@@ -1098,86 +942,18 @@ paths:
               schema:
                 $ref: "#/components/schemas/Upload"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: parts are missing"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     patch:
@@ -1189,15 +965,8 @@ paths:
       tags:
       - uploads
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: Upload-Complete
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/UploadComplete"
       - name: Upload-Offset
         in: header
         schema:
@@ -1226,35 +995,9 @@ paths:
         "204":
           description: The part is stored; more can follow
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
           description: forbidden; upload-quota-reached
           content:
@@ -1263,51 +1006,13 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Forbidden"
                 upload-quota-reached:
-                  value:
-                    type: urn:rechain-dao:problem:upload-quota-reached
-                    title: The limit for uploads is reached
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: upload-quota-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UploadQuotaReached"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "408":
-          description: request-timeout
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                request-timeout:
-                  value:
-                    type: urn:rechain-dao:problem:request-timeout
-                    title: The request took too long to arrive
-                    status: 408
-                    detail: Explains what is wrong with this request.
-                    code: request-timeout
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/RequestTimeout"
         "409":
           description: "state-conflict: the part does not begin where the stored ones\
             \ end; space-closed; file-removed"
@@ -1317,44 +1022,13 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 file-removed:
-                  value:
-                    type: urn:rechain-dao:problem:file-removed
-                    title: Moderators have removed or hidden this file
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: file-removed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileRemoved"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
           description: unsupported-media-type; file-unsupported
           content:
@@ -1363,21 +1037,9 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UnsupportedMediaType"
                 file-unsupported:
-                  value:
-                    type: urn:rechain-dao:problem:file-unsupported
-                    title: The file is no picture or document that we accept
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: file-unsupported
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileUnsupported"
         "422":
           description: file-disguised; file-damaged; picture-too-large; file-with-scripts;
             file-with-macros; file-encrypted; document-too-large; file-infected
@@ -1387,69 +1049,21 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 file-disguised:
-                  value:
-                    type: urn:rechain-dao:problem:file-disguised
-                    title: The file is something else than it says
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-disguised
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileDisguised"
                 file-damaged:
-                  value:
-                    type: urn:rechain-dao:problem:file-damaged
-                    title: The file is damaged
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-damaged
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileDamaged"
                 picture-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:picture-too-large
-                    title: The picture has too many pixels
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: picture-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/PictureTooLarge"
                 file-with-scripts:
-                  value:
-                    type: urn:rechain-dao:problem:file-with-scripts
-                    title: The PDF contains scripts or programs
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-with-scripts
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileWithScripts"
                 file-with-macros:
-                  value:
-                    type: urn:rechain-dao:problem:file-with-macros
-                    title: The document contains macros or programs
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-with-macros
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileWithMacros"
                 file-encrypted:
-                  value:
-                    type: urn:rechain-dao:problem:file-encrypted
-                    title: The document only opens with a password
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-encrypted
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileEncrypted"
                 document-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:document-too-large
-                    title: The document is too large when it is unpacked
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: document-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/DocumentTooLarge"
                 file-infected:
-                  value:
-                    type: urn:rechain-dao:problem:file-infected
-                    title: The file contains a virus
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: file-infected
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/FileInfected"
         "503":
           description: uploads-busy; storage-unavailable; virus-check-unavailable;
             membership-unknown
@@ -1459,58 +1073,17 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 uploads-busy:
-                  value:
-                    type: urn:rechain-dao:problem:uploads-busy
-                    title: Too many files are being uploaded at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: uploads-busy
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UploadsBusy"
                 storage-unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:storage-unavailable
-                    title: Files cannot be stored or read at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: storage-unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StorageUnavailable"
                 virus-check-unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:virus-check-unavailable
-                    title: The file cannot be checked for viruses at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: virus-check-unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/VirusCheckUnavailable"
                 membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/MembershipUnknown"
         "507":
-          description: storage-full
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                storage-full:
-                  value:
-                    type: urn:rechain-dao:problem:storage-full
-                    title: There is no space left for files
-                    status: 507
-                    detail: Explains what is wrong with this request.
-                    code: storage-full
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/StorageFull"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /files/{name}:
@@ -1575,41 +1148,11 @@ paths:
         "304":
           description: It is the one that If-None-Match names
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /images/{name}:
     get:
       summary: Reads a picture
@@ -1642,41 +1185,11 @@ paths:
         "304":
           description: It is the one that If-None-Match names
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
 info:
   title: "REChain DAO: files"
   version: "1"

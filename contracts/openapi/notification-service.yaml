@@ -1,3 +1,4 @@
+# Generated from the service's code; contracts/README.md says how. Do not edit.
 ---
 openapi: 3.1.0
 components:
@@ -183,7 +184,8 @@ components:
           type:
           - string
           - "null"
-          description: What the actor wrote about it. A withdrawal has the candidate here.
+          description: What the actor wrote about it. A withdrawal has the candidate
+            here.
         change:
           description: For MEMBERSHIP_CHANGED.
           anyOf:
@@ -621,6 +623,285 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
+  responses:
+    Forbidden:
+      description: forbidden
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            forbidden:
+              $ref: "#/components/examples/Forbidden"
+    IdempotencyKeyReused:
+      description: idempotency-key-reused
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            idempotency-key-reused:
+              $ref: "#/components/examples/IdempotencyKeyReused"
+    MalformedRequest:
+      description: malformed-request
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            malformed-request:
+              $ref: "#/components/examples/MalformedRequest"
+    MembershipUnknown:
+      description: membership-unknown
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            membership-unknown:
+              $ref: "#/components/examples/MembershipUnknown"
+    NotFound:
+      description: not-found
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            not-found:
+              $ref: "#/components/examples/NotFound"
+    OtherError:
+      description: Any other error
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    PayloadTooLarge:
+      description: payload-too-large
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            payload-too-large:
+              $ref: "#/components/examples/PayloadTooLarge"
+    PreconditionFailed:
+      description: precondition-failed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            precondition-failed:
+              $ref: "#/components/examples/PreconditionFailed"
+    PreconditionRequired:
+      description: precondition-required
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            precondition-required:
+              $ref: "#/components/examples/PreconditionRequired"
+    StateConflict:
+      description: state-conflict
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            state-conflict:
+              $ref: "#/components/examples/StateConflict"
+    TooManyRequests:
+      description: too-many-requests
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            too-many-requests:
+              $ref: "#/components/examples/TooManyRequests"
+    Unauthenticated:
+      description: unauthenticated
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unauthenticated:
+              $ref: "#/components/examples/Unauthenticated"
+    UnsupportedMediaType:
+      description: unsupported-media-type
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unsupported-media-type:
+              $ref: "#/components/examples/UnsupportedMediaType"
+  examples:
+    Forbidden:
+      value:
+        type: urn:rechain-dao:problem:forbidden
+        title: You are not allowed to do this
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: forbidden
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    IdempotencyKeyReused:
+      value:
+        type: urn:rechain-dao:problem:idempotency-key-reused
+        title: The idempotency key was used for another request
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: idempotency-key-reused
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MalformedRequest:
+      value:
+        type: urn:rechain-dao:problem:malformed-request
+        title: The request is not well formed
+        status: 400
+        detail: Explains what is wrong with this request.
+        code: malformed-request
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MembershipUnknown:
+      value:
+        type: urn:rechain-dao:problem:membership-unknown
+        title: Your membership cannot be checked at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: membership-unknown
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NotFound:
+      value:
+        type: urn:rechain-dao:problem:not-found
+        title: Not found
+        status: 404
+        detail: Explains what is wrong with this request.
+        code: not-found
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PayloadTooLarge:
+      value:
+        type: urn:rechain-dao:problem:payload-too-large
+        title: The request body is too large
+        status: 413
+        detail: Explains what is wrong with this request.
+        code: payload-too-large
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PreconditionFailed:
+      value:
+        type: urn:rechain-dao:problem:precondition-failed
+        title: The resource has changed since you read it
+        status: 412
+        detail: Explains what is wrong with this request.
+        code: precondition-failed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PreconditionRequired:
+      value:
+        type: urn:rechain-dao:problem:precondition-required
+        title: The request must say which version it changes
+        status: 428
+        detail: Explains what is wrong with this request.
+        code: precondition-required
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    StateConflict:
+      value:
+        type: urn:rechain-dao:problem:state-conflict
+        title: The current state does not allow this
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: state-conflict
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyRequests:
+      value:
+        type: urn:rechain-dao:problem:too-many-requests
+        title: Too many requests
+        status: 429
+        detail: Explains what is wrong with this request.
+        code: too-many-requests
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyWebhooks:
+      value:
+        type: urn:rechain-dao:problem:too-many-webhooks
+        title: The space has reached the limit of webhooks
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: too-many-webhooks
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unauthenticated:
+      value:
+        type: urn:rechain-dao:problem:unauthenticated
+        title: A valid access token is needed
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: unauthenticated
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unavailable:
+      value:
+        type: urn:rechain-dao:problem:unavailable
+        title: The service cannot answer at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: unavailable
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UnsupportedMediaType:
+      value:
+        type: urn:rechain-dao:problem:unsupported-media-type
+        title: The media type of the body is not supported here
+        status: 415
+        detail: Explains what is wrong with this request.
+        code: unsupported-media-type
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    WebhooksOff:
+      value:
+        type: urn:rechain-dao:problem:webhooks-off
+        title: Webhooks are turned off on this platform
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: webhooks-off
+        traceId: 0af7651916cd43dd8448eb211c80319c
+  parameters:
+    Cursor:
+      name: cursor
+      in: query
+      schema:
+        type: string
+    Id:
+      name: id
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    IfMatch:
+      name: If-Match
+      in: header
+      schema:
+        type: string
+    Limit:
+      schema:
+        type: integer
+        default: 20
+        maximum: 100
+        minimum: 1
+      name: limit
+      in: query
+    SpaceId:
+      name: spaceId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    Token:
+      name: token
+      in: path
+      required: true
+      schema:
+        type: string
+    WebhookId:
+      name: webhookId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
 tags:
 - name: notifications
 - name: turnout
@@ -634,17 +915,8 @@ paths:
       tags:
       - notifications
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - schema:
-          type: integer
-          default: 20
-          maximum: 100
-          minimum: 1
-        name: limit
-        in: query
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       - description: "With true, only those that are unread."
         name: unread
         in: query
@@ -658,56 +930,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/NotificationPage"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/notifications/preferences:
@@ -718,10 +947,7 @@ paths:
       tags:
       - notifications
       parameters:
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -736,116 +962,23 @@ paths:
               schema:
                 $ref: "#/components/schemas/NotificationPreferences"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: they have changed since they were read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "428":
+          $ref: "#/components/responses/PreconditionRequired"
           description: "precondition-required: send If-Match"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-required:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-required
-                    title: The request must say which version it changes
-                    status: 428
-                    detail: Explains what is wrong with this request.
-                    code: precondition-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -862,56 +995,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/NotificationPreferences"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/notifications/read:
@@ -931,86 +1021,17 @@ paths:
         "204":
           description: They are marked as read
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/notifications/unsubscribe/{token}:
@@ -1021,11 +1042,7 @@ paths:
       tags:
       - notifications
       parameters:
-      - name: token
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Token"
       requestBody:
         content:
           application/json:
@@ -1040,71 +1057,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Subscription"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
     get:
       summary: Shows what an unsubscribe link is about
       description: This changes nothing.
@@ -1112,11 +1073,7 @@ paths:
       tags:
       - notifications
       parameters:
-      - name: token
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Token"
       responses:
         "200":
           description: The subscription
@@ -1125,41 +1082,11 @@ paths:
               schema:
                 $ref: "#/components/schemas/Subscription"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/turnout:
     get:
       summary: "How many have voted, and when the others can be reminded"
@@ -1169,11 +1096,7 @@ paths:
       tags:
       - turnout
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The turnout
@@ -1182,110 +1105,32 @@ paths:
               schema:
                 $ref: "#/components/schemas/AdminTurnout"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only admins and owners may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such published proposal, or you may not see\
             \ it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: voting has not begun"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: "membership-unknown, unavailable"
+          description: membership-unknown; unavailable
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/MembershipUnknown"
                 unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Unavailable"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/turnout/missing-voters:
@@ -1297,22 +1142,9 @@ paths:
       tags:
       - turnout
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - schema:
-          type: integer
-          default: 20
-          maximum: 100
-          minimum: 1
-        name: limit
-        in: query
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: One page
@@ -1321,110 +1153,32 @@ paths:
               schema:
                 $ref: "#/components/schemas/MissingVoterPage"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only admins and owners may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such published proposal, or you may not see\
             \ it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: voting has not begun"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: "membership-unknown, unavailable"
+          description: membership-unknown; unavailable
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/MembershipUnknown"
                 unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Unavailable"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/turnout/reminders:
@@ -1436,135 +1190,41 @@ paths:
       tags:
       - turnout
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "202":
           description: They will be reminded at once
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only admins and owners may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such published proposal, or you may not see\
             \ it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: voting is not open"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: the last reminder was less than four hours\
             \ ago"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: "membership-unknown, unavailable"
+          description: membership-unknown; unavailable
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/MembershipUnknown"
                 unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Unavailable"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/webhooks:
@@ -1574,11 +1234,7 @@ paths:
       tags:
       - webhooks
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: All webhooks
@@ -1587,86 +1243,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/WebhookList"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -1677,11 +1264,7 @@ paths:
       tags:
       - webhooks
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       - name: Idempotency-Key
         in: header
         schema:
@@ -1700,65 +1283,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Webhook"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: webhooks-off; too-many-webhooks
           content:
@@ -1767,87 +1298,19 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 webhooks-off:
-                  value:
-                    type: urn:rechain-dao:problem:webhooks-off
-                    title: Webhooks are turned off on this platform
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: webhooks-off
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/WebhooksOff"
                 too-many-webhooks:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-webhooks
-                    title: The space has reached the limit of webhooks
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: too-many-webhooks
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/TooManyWebhooks"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/webhooks/{webhookId}:
@@ -1858,16 +1321,8 @@ paths:
       tags:
       - webhooks
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: webhookId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
+      - $ref: "#/components/parameters/WebhookId"
       responses:
         "200":
           description: The webhook
@@ -1876,86 +1331,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/Webhook"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     put:
@@ -1964,20 +1350,9 @@ paths:
       tags:
       - webhooks
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: webhookId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/SpaceId"
+      - $ref: "#/components/parameters/WebhookId"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -1992,146 +1367,27 @@ paths:
               schema:
                 $ref: "#/components/schemas/Webhook"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: it has changed since it was read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "428":
+          $ref: "#/components/responses/PreconditionRequired"
           description: "precondition-required: send If-Match"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-required:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-required
-                    title: The request must say which version it changes
-                    status: 428
-                    detail: Explains what is wrong with this request.
-                    code: precondition-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     delete:
@@ -2141,100 +1397,23 @@ paths:
       tags:
       - webhooks
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: webhookId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
+      - $ref: "#/components/parameters/WebhookId"
       responses:
         "204":
           description: It is removed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries:
@@ -2245,27 +1424,10 @@ paths:
       tags:
       - webhooks
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: webhookId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - schema:
-          type: integer
-          default: 20
-          maximum: 100
-          minimum: 1
-        name: limit
-        in: query
+      - $ref: "#/components/parameters/SpaceId"
+      - $ref: "#/components/parameters/WebhookId"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: One page
@@ -2274,86 +1436,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/WebhookDeliveryPage"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries/{deliveryId}/send:
@@ -2370,100 +1463,23 @@ paths:
         required: true
         schema:
           $ref: "#/components/schemas/UUID"
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: webhookId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
+      - $ref: "#/components/parameters/WebhookId"
       responses:
         "202":
           description: It will be sent at once
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
 info:

@@ -1,3 +1,4 @@
+# Generated from the service's code; contracts/README.md says how. Do not edit.
 ---
 openapi: 3.1.0
 components:
@@ -1800,6 +1801,388 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
+  responses:
+    Forbidden:
+      description: forbidden
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            forbidden:
+              $ref: "#/components/examples/Forbidden"
+    IdempotencyKeyReused:
+      description: idempotency-key-reused
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            idempotency-key-reused:
+              $ref: "#/components/examples/IdempotencyKeyReused"
+    MalformedRequest:
+      description: malformed-request
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            malformed-request:
+              $ref: "#/components/examples/MalformedRequest"
+    MembershipUnknown:
+      description: membership-unknown
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            membership-unknown:
+              $ref: "#/components/examples/MembershipUnknown"
+    NotFound:
+      description: not-found
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            not-found:
+              $ref: "#/components/examples/NotFound"
+    OtherError:
+      description: Any other error
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    PayloadTooLarge:
+      description: payload-too-large
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            payload-too-large:
+              $ref: "#/components/examples/PayloadTooLarge"
+    PreconditionFailed:
+      description: precondition-failed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            precondition-failed:
+              $ref: "#/components/examples/PreconditionFailed"
+    PreconditionRequired:
+      description: precondition-required
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            precondition-required:
+              $ref: "#/components/examples/PreconditionRequired"
+    SpaceClosed:
+      description: space-closed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            space-closed:
+              $ref: "#/components/examples/SpaceClosed"
+    StateConflict:
+      description: state-conflict
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            state-conflict:
+              $ref: "#/components/examples/StateConflict"
+    Unauthenticated:
+      description: unauthenticated
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unauthenticated:
+              $ref: "#/components/examples/Unauthenticated"
+    UnsupportedMediaType:
+      description: unsupported-media-type
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unsupported-media-type:
+              $ref: "#/components/examples/UnsupportedMediaType"
+  examples:
+    ActionNotOpen:
+      value:
+        type: urn:rechain-dao:problem:action-not-open
+        title: The action cannot be marked as done
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: action-not-open
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ActionUnfit:
+      value:
+        type: urn:rechain-dao:problem:action-unfit
+        title: An action of the proposal cannot be carried out
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: action-unfit
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    DefaultRulesUnfit:
+      value:
+        type: urn:rechain-dao:problem:default-rules-unfit
+        title: The space's default rules do not work with the voting system of the
+          proposal
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: default-rules-unfit
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    DiscussionClosed:
+      value:
+        type: urn:rechain-dao:problem:discussion-closed
+        title: The discussion of the proposal is closed
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: discussion-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ExecutionUnderWay:
+      value:
+        type: urn:rechain-dao:problem:execution-under-way
+        title: An action of the proposal is being carried out
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: execution-under-way
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Forbidden:
+      value:
+        type: urn:rechain-dao:problem:forbidden
+        title: You are not allowed to do this
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: forbidden
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    IdempotencyKeyReused:
+      value:
+        type: urn:rechain-dao:problem:idempotency-key-reused
+        title: The idempotency key was used for another request
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: idempotency-key-reused
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MalformedRequest:
+      value:
+        type: urn:rechain-dao:problem:malformed-request
+        title: The request is not well formed
+        status: 400
+        detail: Explains what is wrong with this request.
+        code: malformed-request
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MembershipUnknown:
+      value:
+        type: urn:rechain-dao:problem:membership-unknown
+        title: Your membership cannot be checked at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: membership-unknown
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Muted:
+      value:
+        type: urn:rechain-dao:problem:muted
+        title: You may not comment in this space for a time
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: muted
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NotFound:
+      value:
+        type: urn:rechain-dao:problem:not-found
+        title: Not found
+        status: 404
+        detail: Explains what is wrong with this request.
+        code: not-found
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    OwnProposal:
+      value:
+        type: urn:rechain-dao:problem:own-proposal
+        title: Authors cannot sign their own proposals
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: own-proposal
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PayloadTooLarge:
+      value:
+        type: urn:rechain-dao:problem:payload-too-large
+        title: The request body is too large
+        status: 413
+        detail: Explains what is wrong with this request.
+        code: payload-too-large
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PreconditionFailed:
+      value:
+        type: urn:rechain-dao:problem:precondition-failed
+        title: The resource has changed since you read it
+        status: 412
+        detail: Explains what is wrong with this request.
+        code: precondition-failed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PreconditionRequired:
+      value:
+        type: urn:rechain-dao:problem:precondition-required
+        title: The request must say which version it changes
+        status: 428
+        detail: Explains what is wrong with this request.
+        code: precondition-required
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PredecessorUnknown:
+      value:
+        type: urn:rechain-dao:problem:predecessor-unknown
+        title: The predecessor is not a published proposal of this space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: predecessor-unknown
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ProposalThreshold:
+      value:
+        type: urn:rechain-dao:problem:proposal-threshold
+        title: The author has too little voting weight to propose in this space
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: proposal-threshold
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SchedulePassed:
+      value:
+        type: urn:rechain-dao:problem:schedule-passed
+        title: The voting window of the proposal is no longer possible
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: schedule-passed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SpaceClosed:
+      value:
+        type: urn:rechain-dao:problem:space-closed
+        title: The space is closed
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: space-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SpaceLimitReached:
+      value:
+        type: urn:rechain-dao:problem:space-limit-reached
+        title: The space has reached one of its limits
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: space-limit-reached
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    StateConflict:
+      value:
+        type: urn:rechain-dao:problem:state-conflict
+        title: The current state does not allow this
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: state-conflict
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TextUnfit:
+      value:
+        type: urn:rechain-dao:problem:text-unfit
+        title: A text of the draft breaks a rule and must be edited first
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: text-unfit
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooHeavyForSecret:
+      value:
+        type: urn:rechain-dao:problem:too-heavy-for-secret
+        title: The weights of the space are too large for a secret vote
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: too-heavy-for-secret
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyProposals:
+      value:
+        type: urn:rechain-dao:problem:too-many-proposals
+        title: The author has reached the space's limit of proposals
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: too-many-proposals
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unauthenticated:
+      value:
+        type: urn:rechain-dao:problem:unauthenticated
+        title: A valid access token is needed
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: unauthenticated
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UnsupportedMediaType:
+      value:
+        type: urn:rechain-dao:problem:unsupported-media-type
+        title: The media type of the body is not supported here
+        status: 415
+        detail: Explains what is wrong with this request.
+        code: unsupported-media-type
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    WeightsDoNotFit:
+      value:
+        type: urn:rechain-dao:problem:weights-do-not-fit
+        title: The decimals of the space cannot hold an amount of the draft
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: weights-do-not-fit
+        traceId: 0af7651916cd43dd8448eb211c80319c
+  parameters:
+    CommentId:
+      name: commentId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    Cursor:
+      name: cursor
+      in: query
+      schema:
+        type: string
+    Id:
+      name: id
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      schema:
+        type: string
+    IfMatch:
+      name: If-Match
+      in: header
+      schema:
+        type: string
+    IfNoneMatch:
+      name: If-None-Match
+      in: header
+      schema:
+        type: string
+    Limit:
+      name: limit
+      in: query
+      schema:
+        type: string
+    SpaceId:
+      name: spaceId
+      in: query
+      schema:
+        $ref: "#/components/schemas/UUID"
+    UserId:
+      name: userId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
 tags:
 - name: comments
 - name: proposals
@@ -1811,10 +2194,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           application/json:
@@ -1829,146 +2209,28 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proposal"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: errors lists every broken rule"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a member, or not in a role that may propose"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: space-closed
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/SpaceClosed"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -1985,10 +2247,7 @@ paths:
         in: query
         schema:
           type: string
-      - name: cursor
-        in: query
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Cursor"
       - name: label
         in: query
         schema:
@@ -2031,10 +2290,7 @@ paths:
           $ref: "#/components/schemas/ProposalState"
         name: state
         in: query
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: One page
@@ -2045,71 +2301,18 @@ paths:
         "304":
           description: The page with that ETag is still current
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: a query parameter is invalid"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
+          $ref: "#/components/responses/Unauthenticated"
           description: "unauthenticated: sign in to list your own drafts"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/calendar:
     get:
       summary: The votes of a space as a calendar to subscribe to
@@ -2120,14 +2323,8 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: spaceId
-        in: query
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/SpaceId"
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: The calendar
@@ -2138,56 +2335,14 @@ paths:
         "304":
           description: The calendar with that ETag is still current
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/calendar/address:
     post:
       summary: Makes a secret address of the calendar for me
@@ -2197,10 +2352,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: spaceId
-        in: query
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: The new address
@@ -2209,86 +2361,19 @@ paths:
               schema:
                 $ref: "#/components/schemas/CalendarAddress"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a member of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/calendar/{key}:
@@ -2304,10 +2389,7 @@ paths:
         required: true
         schema:
           type: string
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: The calendar
@@ -2318,56 +2400,14 @@ paths:
         "304":
           description: The calendar with that ETag is still current
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the address does not work any more"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/moderation-log:
     get:
       summary: "Lists what moderators of a space did, newest first"
@@ -2376,18 +2416,9 @@ paths:
       tags:
       - comments
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: string
-      - name: spaceId
-        in: query
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: One page
@@ -2396,56 +2427,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/ModerationEntryPage"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/muted-members:
     get:
       summary: Lists the members of a space who may not comment now
@@ -2454,18 +2443,9 @@ paths:
       tags:
       - comments
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: string
-      - name: spaceId
-        in: query
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: One page
@@ -2474,86 +2454,19 @@ paths:
               schema:
                 $ref: "#/components/schemas/MutedMemberPage"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/muted-members/{userId}:
@@ -2564,99 +2477,25 @@ paths:
       tags:
       - comments
       parameters:
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: spaceId
-        in: query
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/UserId"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "204":
           description: The member may comment
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     put:
@@ -2667,15 +2506,8 @@ paths:
       tags:
       - comments
       parameters:
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: spaceId
-        in: query
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/UserId"
+      - $ref: "#/components/parameters/SpaceId"
       requestBody:
         content:
           application/json:
@@ -2690,117 +2522,24 @@ paths:
               schema:
                 $ref: "#/components/schemas/MutedMember"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space, or the member has\
             \ no lower role"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space or member"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/reports:
@@ -2812,18 +2551,9 @@ paths:
       tags:
       - comments
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: string
-      - name: spaceId
-        in: query
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: One page
@@ -2832,86 +2562,19 @@ paths:
               schema:
                 $ref: "#/components/schemas/CommentReportPage"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/webhook-key:
@@ -2924,10 +2587,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: spaceId
-        in: query
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: The key
@@ -2936,86 +2596,18 @@ paths:
               schema:
                 $ref: "#/components/schemas/WebhookKey"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space, or webhooks are turned off"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}:
@@ -3027,15 +2619,8 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -3053,161 +2638,32 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proposal"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: errors lists every broken rule"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not its author"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: it is published"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: it has changed since it was read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "428":
+          $ref: "#/components/responses/PreconditionRequired"
           description: "precondition-required: If-Match is missing"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-required:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-required
-                    title: The request must say which version it changes
-                    status: 428
-                    detail: Explains what is wrong with this request.
-                    code: precondition-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     delete:
@@ -3216,129 +2672,30 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfMatch"
       responses:
         "204":
           description: The draft was deleted
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not its author"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: it is published; cancel it instead"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: it has changed since it was read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -3347,15 +2704,8 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: The proposal. An edit sends its ETag as If-Match
@@ -3370,56 +2720,14 @@ paths:
         "304":
           description: The proposal with that ETag is still current
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: there is no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/actions/{position}/done:
     post:
       summary: Marks a manual action as done
@@ -3428,11 +2736,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       - name: position
         in: path
         required: true
@@ -3454,65 +2758,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Execution"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: state-conflict; execution-under-way; action-not-open
           content:
@@ -3521,80 +2773,19 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 execution-under-way:
-                  value:
-                    type: urn:rechain-dao:problem:execution-under-way
-                    title: An action of the proposal is being carried out
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: execution-under-way
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ExecutionUnderWay"
                 action-not-open:
-                  value:
-                    type: urn:rechain-dao:problem:action-not-open
-                    title: The action cannot be marked as done
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: action-not-open
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ActionNotOpen"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/cancel:
@@ -3607,15 +2798,8 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           application/json:
@@ -3630,65 +2814,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proposal"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: "state-conflict; execution-under-way: try again"
           content:
@@ -3697,87 +2829,19 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 execution-under-way:
-                  value:
-                    type: urn:rechain-dao:problem:execution-under-way
-                    title: An action of the proposal is being carried out
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: execution-under-way
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ExecutionUnderWay"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/comments:
@@ -3788,15 +2852,8 @@ paths:
       tags:
       - comments
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: cursor
-        in: query
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Cursor"
       - schema:
           type: integer
           default: 20
@@ -3804,10 +2861,7 @@ paths:
           minimum: 1
         name: limit
         in: query
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: One page
@@ -3818,71 +2872,21 @@ paths:
         "304":
           description: The page with that ETag is still current
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
     post:
       summary: Comments on a published proposal
       operationId: addComment
       tags:
       - comments
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           application/json:
@@ -3897,35 +2901,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Comment"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
           description: "forbidden: not a member of the space; muted, with mutedUntil"
           content:
@@ -3934,36 +2912,11 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Forbidden"
                 muted:
-                  value:
-                    type: urn:rechain-dao:problem:muted
-                    title: You may not comment in this space for a time
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: muted
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Muted"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: "state-conflict: the proposal is a draft; discussion-closed;\
             \ space-closed"
@@ -3973,95 +2926,21 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 discussion-closed:
-                  value:
-                    type: urn:rechain-dao:problem:discussion-closed
-                    title: The discussion of the proposal is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: discussion-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/DiscussionClosed"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/comments/{commentId}:
@@ -4074,100 +2953,23 @@ paths:
       tags:
       - comments
       parameters:
-      - name: commentId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/CommentId"
+      - $ref: "#/components/parameters/Id"
       responses:
         "204":
           description: The text of the comment was removed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     put:
@@ -4178,20 +2980,9 @@ paths:
       tags:
       - comments
       parameters:
-      - name: commentId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/CommentId"
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -4206,35 +2997,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Comment"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
           description: "forbidden: not its author, or not a member; muted, with mutedUntil"
           content:
@@ -4243,36 +3008,11 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Forbidden"
                 muted:
-                  value:
-                    type: urn:rechain-dao:problem:muted
-                    title: You may not comment in this space for a time
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: muted
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Muted"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: "state-conflict: it is hidden or taken down; discussion-closed;\
             \ space-closed"
@@ -4282,110 +3022,25 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 discussion-closed:
-                  value:
-                    type: urn:rechain-dao:problem:discussion-closed
-                    title: The discussion of the proposal is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: discussion-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/DiscussionClosed"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: it has changed since it was read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "428":
+          $ref: "#/components/responses/PreconditionRequired"
           description: "precondition-required: If-Match is missing"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-required:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-required
-                    title: The request must say which version it changes
-                    status: 428
-                    detail: Explains what is wrong with this request.
-                    code: precondition-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/comments/{commentId}/dismiss-reports:
@@ -4396,16 +3051,8 @@ paths:
       tags:
       - comments
       parameters:
-      - name: commentId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/CommentId"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -4416,116 +3063,22 @@ paths:
         "204":
           description: The comment has no open reports
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/comments/{commentId}/hide:
@@ -4537,16 +3090,8 @@ paths:
       tags:
       - comments
       parameters:
-      - name: commentId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/CommentId"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -4557,116 +3102,22 @@ paths:
         "204":
           description: The comment is hidden
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/comments/{commentId}/report:
@@ -4678,16 +3129,8 @@ paths:
       tags:
       - comments
       parameters:
-      - name: commentId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/CommentId"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -4698,116 +3141,22 @@ paths:
         "204":
           description: The moderators can see the report
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a member of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/comments/{commentId}/revisions:
@@ -4819,16 +3168,8 @@ paths:
       tags:
       - comments
       parameters:
-      - name: commentId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/CommentId"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The texts
@@ -4837,71 +3178,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/CommentHistory"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only moderators can read it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/comments/{commentId}/show:
     post:
       summary: Shows a hidden comment again
@@ -4910,16 +3196,8 @@ paths:
       tags:
       - comments
       parameters:
-      - name: commentId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/CommentId"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -4930,116 +3208,22 @@ paths:
         "204":
           description: The comment is shown
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/discussion:
@@ -5049,11 +3233,7 @@ paths:
       tags:
       - comments
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The discussion
@@ -5062,56 +3242,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Discussion"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/discussion/close:
     post:
       summary: "Closes the discussion, with a public reason"
@@ -5121,11 +3258,7 @@ paths:
       tags:
       - comments
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -5136,116 +3269,22 @@ paths:
         "204":
           description: The discussion is closed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/discussion/open:
@@ -5256,11 +3295,7 @@ paths:
       tags:
       - comments
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -5271,116 +3306,22 @@ paths:
         "204":
           description: The discussion is open
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: not a moderator of the space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/execute:
@@ -5391,11 +3332,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "202":
           description: The actions will be retried
@@ -5404,65 +3341,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Execution"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: "state-conflict, with eta if it is too early, or with predecessorId\
             \ if the actions wait for that proposal; execution-under-way: an action\
@@ -5473,42 +3358,13 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 execution-under-way:
-                  value:
-                    type: urn:rechain-dao:problem:execution-under-way
-                    title: An action of the proposal is being carried out
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: execution-under-way
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ExecutionUnderWay"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/execution:
@@ -5518,11 +3374,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The actions and their attempts
@@ -5531,56 +3383,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Execution"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/publish:
     post:
       summary: Publishes a draft
@@ -5591,19 +3400,9 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IdempotencyKey"
+      - $ref: "#/components/parameters/IfMatch"
       responses:
         "200":
           description: The published proposal
@@ -5612,35 +3411,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proposal"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
           description: "forbidden: not the author, or not in a role that may publish\
             \ (with actions: proposing.actionsRole); proposal-threshold: too little\
@@ -5651,37 +3424,11 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Forbidden"
                 proposal-threshold:
-                  value:
-                    type: urn:rechain-dao:problem:proposal-threshold
-                    title: The author has too little voting weight to propose in this
-                      space
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: proposal-threshold
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ProposalThreshold"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: "state-conflict: not a draft; schedule-passed: edit startsAt\
             \ or endsAt; text-unfit: edit the texts in errors; predecessor-unknown;\
@@ -5693,146 +3440,36 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 schedule-passed:
-                  value:
-                    type: urn:rechain-dao:problem:schedule-passed
-                    title: The voting window of the proposal is no longer possible
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: schedule-passed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SchedulePassed"
                 text-unfit:
-                  value:
-                    type: urn:rechain-dao:problem:text-unfit
-                    title: A text of the draft breaks a rule and must be edited first
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: text-unfit
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/TextUnfit"
                 predecessor-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:predecessor-unknown
-                    title: The predecessor is not a published proposal of this space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: predecessor-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/PredecessorUnknown"
                 default-rules-unfit:
-                  value:
-                    type: urn:rechain-dao:problem:default-rules-unfit
-                    title: The space's default rules do not work with the voting system
-                      of the proposal
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: default-rules-unfit
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/DefaultRulesUnfit"
                 too-many-proposals:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-proposals
-                    title: The author has reached the space's limit of proposals
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: too-many-proposals
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/TooManyProposals"
                 action-unfit:
-                  value:
-                    type: urn:rechain-dao:problem:action-unfit
-                    title: An action of the proposal cannot be carried out
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: action-unfit
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ActionUnfit"
                 weights-do-not-fit:
-                  value:
-                    type: urn:rechain-dao:problem:weights-do-not-fit
-                    title: The decimals of the space cannot hold an amount of the
-                      draft
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: weights-do-not-fit
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/WeightsDoNotFit"
                 too-heavy-for-secret:
-                  value:
-                    type: urn:rechain-dao:problem:too-heavy-for-secret
-                    title: The weights of the space are too large for a secret vote
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: too-heavy-for-secret
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/TooHeavyForSecret"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: the draft has changed since it was read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/rules:
@@ -5844,15 +3481,8 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: The canonical rules
@@ -5868,56 +3498,13 @@ paths:
         "304":
           description: The rules with that ETag are still current
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/sign:
     delete:
       summary: "Removes the caller's signature, as long as more are needed"
@@ -5925,11 +3512,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The proposal
@@ -5938,101 +3521,19 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proposal"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
-          description: state-conflict
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/StateConflict"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -6041,11 +3542,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The signatures
@@ -6056,56 +3553,13 @@ paths:
                 items:
                   $ref: "#/components/schemas/Signature"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
     post:
       summary: "Signs a proposal, which it may need before the vote"
       description: "For members other than the author, in a role that the space accepts.\
@@ -6115,11 +3569,7 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The proposal
@@ -6128,35 +3578,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proposal"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
           description: forbidden; own-proposal
           content:
@@ -6165,36 +3589,11 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Forbidden"
                 own-proposal:
-                  value:
-                    type: urn:rechain-dao:problem:own-proposal
-                    title: Authors cannot sign their own proposals
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: own-proposal
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/OwnProposal"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: "state-conflict; schedule-passed: too little time is left for\
             \ the vote; space-closed"
@@ -6204,50 +3603,15 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 schedule-passed:
-                  value:
-                    type: urn:rechain-dao:problem:schedule-passed
-                    title: The voting window of the proposal is no longer possible
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: schedule-passed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SchedulePassed"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/versions:
@@ -6258,15 +3622,8 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: cursor
-        in: query
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Cursor"
       - schema:
           type: integer
           default: 20
@@ -6274,10 +3631,7 @@ paths:
           minimum: 1
         name: limit
         in: query
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: One page
@@ -6288,56 +3642,13 @@ paths:
         "304":
           description: The page with that ETag is still current
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/veto:
     post:
       summary: Vetoes the actions of a proposal that has succeeded
@@ -6348,15 +3659,8 @@ paths:
       tags:
       - proposals
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           application/json:
@@ -6371,65 +3675,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proposal"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
           description: "state-conflict; execution-under-way: try again"
           content:
@@ -6438,87 +3690,19 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
                 execution-under-way:
-                  value:
-                    type: urn:rechain-dao:problem:execution-under-way
-                    title: An action of the proposal is being carried out
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: execution-under-way
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ExecutionUnderWay"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "503":
-          description: membership-unknown
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                membership-unknown:
-                  value:
-                    type: urn:rechain-dao:problem:membership-unknown
-                    title: Your membership cannot be checked at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: membership-unknown
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MembershipUnknown"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
 info:

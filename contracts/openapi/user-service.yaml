@@ -1,14 +1,8 @@
+# Generated from the service's code; contracts/README.md says how. Do not edit.
 ---
 openapi: 3.1.0
 components:
   schemas:
-    AddressCorrectionRequest:
-      type: object
-      required:
-      - email
-      properties:
-        email:
-          type: string
     Account:
       type: object
       required:
@@ -87,6 +81,15 @@ components:
           maxLength: 100
         credential:
           $ref: "#/components/schemas/RegistrationResponseJSON"
+    AddressCorrectionRequest:
+      type: object
+      required:
+      - email
+      properties:
+        email:
+          type: string
+          examples:
+          - ada@example.org
     AdmitRequest:
       type: object
       description: "For the usual role and weight, send {}."
@@ -394,8 +397,9 @@ components:
           - "null"
           examples:
           - "1250"
-          description: "A weight, a role, a version of the settings, a visibility\
-            \ or a way to join. Null if the person joined by this change"
+          description: "A weight, a role, a version of the settings, a visibility,\
+            \ a way to join, or the id of an invitation whose address was corrected.\
+            \ Null if the person joined by this change"
         after:
           type: string
           examples:
@@ -3712,6 +3716,942 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
+  responses:
+    AccountSuspended:
+      description: account-suspended
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            account-suspended:
+              $ref: "#/components/examples/AccountSuspended"
+    DelegateNotAMember:
+      description: delegate-not-a-member
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            delegate-not-a-member:
+              $ref: "#/components/examples/DelegateNotAMember"
+    EmailTaken:
+      description: email-taken
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            email-taken:
+              $ref: "#/components/examples/EmailTaken"
+    Forbidden:
+      description: forbidden
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            forbidden:
+              $ref: "#/components/examples/Forbidden"
+    FullSignInRequired:
+      description: full-sign-in-required
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            full-sign-in-required:
+              $ref: "#/components/examples/FullSignInRequired"
+    IdempotencyKeyReused:
+      description: idempotency-key-reused
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            idempotency-key-reused:
+              $ref: "#/components/examples/IdempotencyKeyReused"
+    IdentityNotProved:
+      description: identity-not-proved
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            identity-not-proved:
+              $ref: "#/components/examples/IdentityNotProved"
+    InvalidPasskey:
+      description: invalid-passkey
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            invalid-passkey:
+              $ref: "#/components/examples/InvalidPasskey"
+    InvalidProgramToken:
+      description: invalid-program-token
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            invalid-program-token:
+              $ref: "#/components/examples/InvalidProgramToken"
+    InvalidRefreshToken:
+      description: invalid-refresh-token
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            invalid-refresh-token:
+              $ref: "#/components/examples/InvalidRefreshToken"
+    InvitationClosed:
+      description: invitation-closed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            invitation-closed:
+              $ref: "#/components/examples/InvitationClosed"
+    LastOwner:
+      description: last-owner
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            last-owner:
+              $ref: "#/components/examples/LastOwner"
+    LastSignInMethod:
+      description: last-sign-in-method
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            last-sign-in-method:
+              $ref: "#/components/examples/LastSignInMethod"
+    LinkClosed:
+      description: link-closed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            link-closed:
+              $ref: "#/components/examples/LinkClosed"
+    MalformedRequest:
+      description: malformed-request
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            malformed-request:
+              $ref: "#/components/examples/MalformedRequest"
+    NoSecondFactor:
+      description: no-second-factor
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            no-second-factor:
+              $ref: "#/components/examples/NoSecondFactor"
+    NotFound:
+      description: not-found
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            not-found:
+              $ref: "#/components/examples/NotFound"
+    OtherError:
+      description: Any other error
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    PasskeysUnavailable:
+      description: passkeys-unavailable
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            passkeys-unavailable:
+              $ref: "#/components/examples/PasskeysUnavailable"
+    PasswordExists:
+      description: password-exists
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            password-exists:
+              $ref: "#/components/examples/PasswordExists"
+    PayloadTooLarge:
+      description: payload-too-large
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            payload-too-large:
+              $ref: "#/components/examples/PayloadTooLarge"
+    PreconditionFailed:
+      description: precondition-failed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            precondition-failed:
+              $ref: "#/components/examples/PreconditionFailed"
+    PreconditionRequired:
+      description: precondition-required
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            precondition-required:
+              $ref: "#/components/examples/PreconditionRequired"
+    RecentSignInRequired:
+      description: recent-sign-in-required
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            recent-sign-in-required:
+              $ref: "#/components/examples/RecentSignInRequired"
+    SecondFactorRequired:
+      description: second-factor-required
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            second-factor-required:
+              $ref: "#/components/examples/SecondFactorRequired"
+    SignInClosed:
+      description: sign-in-closed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            sign-in-closed:
+              $ref: "#/components/examples/SignInClosed"
+    SlugTaken:
+      description: slug-taken
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            slug-taken:
+              $ref: "#/components/examples/SlugTaken"
+    SpaceClosed:
+      description: space-closed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            space-closed:
+              $ref: "#/components/examples/SpaceClosed"
+    StateConflict:
+      description: state-conflict
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            state-conflict:
+              $ref: "#/components/examples/StateConflict"
+    TooManyDelegations:
+      description: too-many-delegations
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            too-many-delegations:
+              $ref: "#/components/examples/TooManyDelegations"
+    TooManyProgramTokens:
+      description: too-many-program-tokens
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            too-many-program-tokens:
+              $ref: "#/components/examples/TooManyProgramTokens"
+    TooManyRequests:
+      description: too-many-requests
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            too-many-requests:
+              $ref: "#/components/examples/TooManyRequests"
+    Unauthenticated:
+      description: unauthenticated
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unauthenticated:
+              $ref: "#/components/examples/Unauthenticated"
+    Unavailable:
+      description: unavailable
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unavailable:
+              $ref: "#/components/examples/Unavailable"
+    UnsupportedMediaType:
+      description: unsupported-media-type
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unsupported-media-type:
+              $ref: "#/components/examples/UnsupportedMediaType"
+    UserIsOperator:
+      description: user-is-operator
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            user-is-operator:
+              $ref: "#/components/examples/UserIsOperator"
+    WrongPassword:
+      description: wrong-password
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            wrong-password:
+              $ref: "#/components/examples/WrongPassword"
+  examples:
+    AccountSuspended:
+      value:
+        type: urn:rechain-dao:problem:account-suspended
+        title: The account is suspended
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: account-suspended
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    AlreadyInvited:
+      value:
+        type: urn:rechain-dao:problem:already-invited
+        title: The person has another invitation to the space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: already-invited
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    AlreadyMember:
+      value:
+        type: urn:rechain-dao:problem:already-member
+        title: The person is a member of the space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: already-member
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    DelegateNotAMember:
+      value:
+        type: urn:rechain-dao:problem:delegate-not-a-member
+        title: A delegate is not a member of the space
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: delegate-not-a-member
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    EmailTaken:
+      value:
+        type: urn:rechain-dao:problem:email-taken
+        title: The e-mail address belongs to another account
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: email-taken
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Forbidden:
+      value:
+        type: urn:rechain-dao:problem:forbidden
+        title: You are not allowed to do this
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: forbidden
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    FullSignInRequired:
+      value:
+        type: urn:rechain-dao:problem:full-sign-in-required
+        title: The link is not enough; sign in
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: full-sign-in-required
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    HandleTaken:
+      value:
+        type: urn:rechain-dao:problem:handle-taken
+        title: The handle belongs to another account
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: handle-taken
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    IdempotencyKeyReused:
+      value:
+        type: urn:rechain-dao:problem:idempotency-key-reused
+        title: The idempotency key was used for another request
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: idempotency-key-reused
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    IdentityNotProved:
+      value:
+        type: urn:rechain-dao:problem:identity-not-proved
+        title: The provider has not proved who you are
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: identity-not-proved
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    IdentityTaken:
+      value:
+        type: urn:rechain-dao:problem:identity-taken
+        title: The identity belongs to another account
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: identity-taken
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidCode:
+      value:
+        type: urn:rechain-dao:problem:invalid-code
+        title: "The code is wrong, was used or has expired"
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: invalid-code
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidCredentials:
+      value:
+        type: urn:rechain-dao:problem:invalid-credentials
+        title: The e-mail address or the password is wrong
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: invalid-credentials
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidPasskey:
+      value:
+        type: urn:rechain-dao:problem:invalid-passkey
+        title: The passkey was not accepted
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: invalid-passkey
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidProgramToken:
+      value:
+        type: urn:rechain-dao:problem:invalid-program-token
+        title: "The token is unknown, has expired or was revoked"
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: invalid-program-token
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidRefreshToken:
+      value:
+        type: urn:rechain-dao:problem:invalid-refresh-token
+        title: The session has ended; sign in again
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: invalid-refresh-token
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidSecondFactor:
+      value:
+        type: urn:rechain-dao:problem:invalid-second-factor
+        title: The second factor was not accepted
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: invalid-second-factor
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvitationClosed:
+      value:
+        type: urn:rechain-dao:problem:invitation-closed
+        title: The invitation cannot be accepted any more
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: invitation-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    JoiningByInvitation:
+      value:
+        type: urn:rechain-dao:problem:joining-by-invitation
+        title: Joining the space needs an invitation
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: joining-by-invitation
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    JoiningByRequest:
+      value:
+        type: urn:rechain-dao:problem:joining-by-request
+        title: The owners and admins of the space decide who joins
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: joining-by-request
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    LastOperator:
+      value:
+        type: urn:rechain-dao:problem:last-operator
+        title: The platform needs at least one operator
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: last-operator
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    LastOwner:
+      value:
+        type: urn:rechain-dao:problem:last-owner
+        title: A space needs at least one owner
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: last-owner
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    LastSignInMethod:
+      value:
+        type: urn:rechain-dao:problem:last-sign-in-method
+        title: You could not sign in any more
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: last-sign-in-method
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    LinkClosed:
+      value:
+        type: urn:rechain-dao:problem:link-closed
+        title: "The link was used before, has expired or was withdrawn"
+        status: 410
+        detail: Explains what is wrong with this request.
+        code: link-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MalformedRequest:
+      value:
+        type: urn:rechain-dao:problem:malformed-request
+        title: The request is not well formed
+        status: 400
+        detail: Explains what is wrong with this request.
+        code: malformed-request
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NoSecondFactor:
+      value:
+        type: urn:rechain-dao:problem:no-second-factor
+        title: The account has no second factor
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: no-second-factor
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NotFound:
+      value:
+        type: urn:rechain-dao:problem:not-found
+        title: Not found
+        status: 404
+        detail: Explains what is wrong with this request.
+        code: not-found
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    OperatorByConfiguration:
+      value:
+        type: urn:rechain-dao:problem:operator-by-configuration
+        title: The configuration of the platform names this operator
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: operator-by-configuration
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PasskeyTaken:
+      value:
+        type: urn:rechain-dao:problem:passkey-taken
+        title: The passkey is registered already
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: passkey-taken
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PasskeysUnavailable:
+      value:
+        type: urn:rechain-dao:problem:passkeys-unavailable
+        title: This platform has no address that passkeys work with
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: passkeys-unavailable
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PasswordExists:
+      value:
+        type: urn:rechain-dao:problem:password-exists
+        title: The account has a password
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: password-exists
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PayloadTooLarge:
+      value:
+        type: urn:rechain-dao:problem:payload-too-large
+        title: The request body is too large
+        status: 413
+        detail: Explains what is wrong with this request.
+        code: payload-too-large
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PreconditionFailed:
+      value:
+        type: urn:rechain-dao:problem:precondition-failed
+        title: The resource has changed since you read it
+        status: 412
+        detail: Explains what is wrong with this request.
+        code: precondition-failed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PreconditionRequired:
+      value:
+        type: urn:rechain-dao:problem:precondition-required
+        title: The request must say which version it changes
+        status: 428
+        detail: Explains what is wrong with this request.
+        code: precondition-required
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    RecentSignInRequired:
+      value:
+        type: urn:rechain-dao:problem:recent-sign-in-required
+        title: Confirm your password first
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: recent-sign-in-required
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SecondFactorRequired:
+      value:
+        type: urn:rechain-dao:problem:second-factor-required
+        title: The account needs a second factor after the password
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: second-factor-required
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SettingsByProposalOnly:
+      value:
+        type: urn:rechain-dao:problem:settings-by-proposal-only
+        title: Only a proposal can change the settings of the space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: settings-by-proposal-only
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SettingsUnusable:
+      value:
+        type: urn:rechain-dao:problem:settings-unusable
+        title: No member could publish a proposal with these settings
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: settings-unusable
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SignInClosed:
+      value:
+        type: urn:rechain-dao:problem:sign-in-closed
+        title: "The sign-in was finished, has expired or began in another browser"
+        status: 410
+        detail: Explains what is wrong with this request.
+        code: sign-in-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SignInExpired:
+      value:
+        type: urn:rechain-dao:problem:sign-in-expired
+        title: The sign-in took too long; begin again
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: sign-in-expired
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SlugTaken:
+      value:
+        type: urn:rechain-dao:problem:slug-taken
+        title: The slug belongs to another space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: slug-taken
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SpaceClosed:
+      value:
+        type: urn:rechain-dao:problem:space-closed
+        title: The space is closed
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: space-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SpaceLimitReached:
+      value:
+        type: urn:rechain-dao:problem:space-limit-reached
+        title: The space has reached one of its limits
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: space-limit-reached
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    StateConflict:
+      value:
+        type: urn:rechain-dao:problem:state-conflict
+        title: The current state does not allow this
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: state-conflict
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyDelegations:
+      value:
+        type: urn:rechain-dao:problem:too-many-delegations
+        title: You have delegations for too many topics and proposals
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: too-many-delegations
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyPasskeys:
+      value:
+        type: urn:rechain-dao:problem:too-many-passkeys
+        title: You have too many passkeys
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: too-many-passkeys
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyProgramTokens:
+      value:
+        type: urn:rechain-dao:problem:too-many-program-tokens
+        title: You have too many tokens for programs
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: too-many-program-tokens
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyRequests:
+      value:
+        type: urn:rechain-dao:problem:too-many-requests
+        title: Too many requests
+        status: 429
+        detail: Explains what is wrong with this request.
+        code: too-many-requests
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unauthenticated:
+      value:
+        type: urn:rechain-dao:problem:unauthenticated
+        title: A valid access token is needed
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: unauthenticated
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unavailable:
+      value:
+        type: urn:rechain-dao:problem:unavailable
+        title: The service cannot answer at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: unavailable
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UnsupportedMediaType:
+      value:
+        type: urn:rechain-dao:problem:unsupported-media-type
+        title: The media type of the body is not supported here
+        status: 415
+        detail: Explains what is wrong with this request.
+        code: unsupported-media-type
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UserBanned:
+      value:
+        type: urn:rechain-dao:problem:user-banned
+        title: The person is banned from the space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: user-banned
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UserIsOperator:
+      value:
+        type: urn:rechain-dao:problem:user-is-operator
+        title: The person is an operator of the platform
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: user-is-operator
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    WeightDecimalsInUse:
+      value:
+        type: urn:rechain-dao:problem:weight-decimals-in-use
+        title: A published proposal depends on the decimals of weights
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: weight-decimals-in-use
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    WeightsDoNotFit:
+      value:
+        type: urn:rechain-dao:problem:weights-do-not-fit
+        title: These decimals cannot hold all weights of the space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: weights-do-not-fit
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    WrongPassword:
+      value:
+        type: urn:rechain-dao:problem:wrong-password
+        title: The current password is wrong
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: wrong-password
+        traceId: 0af7651916cd43dd8448eb211c80319c
+  parameters:
+    Column:
+      description: "The number of a column and its ColumnMeaning, such as 3:WEIGHT.\
+        \ 0:WEIGHT says that no column has weights. Can be repeated; a later one replaces\
+        \ an earlier one."
+      name: column
+      in: query
+      schema:
+        type: array
+        items:
+          type: string
+    ConfirmRoles:
+      description: Confirms the roles above member in a list of invitations
+      schema:
+        type: boolean
+      name: confirmRoles
+      in: query
+    Cursor:
+      name: cursor
+      in: query
+      schema:
+        type: string
+    DecimalMark:
+      description: Whether 1.250 is one and a quarter (POINT) or 1250 (COMMA)
+      schema:
+        $ref: "#/components/schemas/DecimalMark"
+      name: decimalMark
+      in: query
+    Encoding:
+      description: The encoding of a text that is not Unicode
+      example: windows-1256
+      name: encoding
+      in: query
+      schema:
+        type: string
+    Format:
+      schema:
+        type: string
+        enum:
+        - csv
+        - xlsx
+        default: csv
+      name: format
+      in: query
+    Group:
+      description: "A group of rows that a question names, with USE or SKIP, such\
+        \ as struck:SKIP. Can be repeated; a later one replaces an earlier one."
+      name: group
+      in: query
+      schema:
+        type: array
+        items:
+          type: string
+    Guess:
+      description: Takes the suggested answer to each question that has no other
+      schema:
+        type: boolean
+      name: guess
+      in: query
+    Handle:
+      description: "The whole handle, in any case"
+      example: ada
+      name: handle
+      in: query
+      schema:
+        type: string
+    Id:
+      name: id
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    IdOrSlug:
+      name: idOrSlug
+      in: path
+      required: true
+      schema:
+        type: string
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      schema:
+        type: string
+    IfMatch:
+      name: If-Match
+      in: header
+      schema:
+        type: string
+    IfNoneMatch:
+      name: If-None-Match
+      in: header
+      schema:
+        type: string
+    InvitationId:
+      name: invitationId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    Limit:
+      name: limit
+      in: query
+      schema:
+        type: integer
+        format: int32
+    Repeated:
+      description: "For a person in several rows: add the weights, use the first row,\
+        \ or refuse the others"
+      schema:
+        $ref: "#/components/schemas/ListRepeats"
+      name: repeated
+      in: query
+    Rounded:
+      description: "Rounds weights as the sheet shows them, or else to four decimals"
+      schema:
+        type: boolean
+      name: rounded
+      in: query
+    Rows:
+      description: How many people to show
+      name: rows
+      in: query
+      schema:
+        type: integer
+        format: int32
+        default: 20
+    Sheet:
+      description: The name of the sheet to read
+      name: sheet
+      in: query
+      schema:
+        type: string
+    SkipInvalid:
+      description: Uses the valid rows although others are not valid
+      schema:
+        type: boolean
+      name: skipInvalid
+      in: query
+    SpaceId:
+      name: spaceId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    Token:
+      name: token
+      in: path
+      required: true
+      schema:
+        type: string
+    UserId:
+      name: userId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
 tags:
 - name: auth
 - name: delegations
@@ -3729,10 +4669,7 @@ paths:
       tags:
       - auth
       parameters:
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: The key set
@@ -3743,41 +4680,12 @@ paths:
         "304":
           description: Not changed since the version in If-None-Match
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: there are no keys yet"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/change-password:
     post:
       summary: Change my password
@@ -3795,101 +4703,21 @@ paths:
         "204":
           description: Changed
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the new password cannot be used"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: wrong-password
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                wrong-password:
-                  value:
-                    type: urn:rechain-dao:problem:wrong-password
-                    title: The current password is wrong
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: wrong-password
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/WrongPassword"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many failures, or overload"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/confirm-password:
@@ -3911,101 +4739,20 @@ paths:
         "204":
           description: The password is right
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: wrong-password
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                wrong-password:
-                  value:
-                    type: urn:rechain-dao:problem:wrong-password
-                    title: The current password is wrong
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: wrong-password
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/WrongPassword"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many failures, or overload"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/forgot-password:
@@ -4027,71 +4774,16 @@ paths:
         "202":
           description: Accepted
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many mails were asked for"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/login:
     post:
       summary: Sign in
@@ -4129,22 +4821,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/SignedIn"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: "invalid-credentials: unknown address or wrong password. second-factor-required:\
+          description: "invalid-credentials: unknown address or wrong password; second-factor-required:\
             \ the password is right, but not enough"
           content:
             application/problem+json:
@@ -4152,88 +4831,22 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 invalid-credentials:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-credentials
-                    title: The e-mail address or the password is wrong
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: invalid-credentials
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvalidCredentials"
                 second-factor-required:
-                  value:
-                    type: urn:rechain-dao:problem:second-factor-required
-                    title: The account needs a second factor after the password
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: second-factor-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SecondFactorRequired"
         "403":
+          $ref: "#/components/responses/AccountSuspended"
           description: "account-suspended, with the reason. Only told after the right\
             \ password"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                account-suspended:
-                  value:
-                    type: urn:rechain-dao:problem:account-suspended
-                    title: The account is suspended
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: account-suspended
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many failures, or overload"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/login/code:
     post:
       summary: Sign in by the code in a mail
@@ -4255,22 +4868,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/SignedIn"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: "invalid-code. second-factor-required: the code is right, but\
+          description: "invalid-code; second-factor-required: the code is right, but\
             \ not enough"
           content:
             application/problem+json:
@@ -4278,87 +4878,21 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 invalid-code:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-code
-                    title: "The code is wrong, was used or has expired"
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: invalid-code
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvalidCode"
                 second-factor-required:
-                  value:
-                    type: urn:rechain-dao:problem:second-factor-required
-                    title: The account needs a second factor after the password
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: second-factor-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SecondFactorRequired"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the operators have switched it off"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many failures"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/login/link:
     post:
       summary: Sign in by the link in a mail
@@ -4382,179 +4916,45 @@ paths:
               schema:
                 $ref: "#/components/schemas/SignedIn"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
+          $ref: "#/components/responses/SecondFactorRequired"
           description: "second-factor-required: the link is right, but not enough"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                second-factor-required:
-                  value:
-                    type: urn:rechain-dao:problem:second-factor-required
-                    title: The account needs a second factor after the password
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: second-factor-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "403":
+          $ref: "#/components/responses/FullSignInRequired"
           description: "full-sign-in-required: this link signs no one in"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                full-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:full-sign-in-required
-                    title: The link is not enough; sign in
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: full-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
-          description: "invitation-closed, email-taken, handle-taken, space-closed,\
-            \ space-limit-reached"
+          description: invitation-closed; email-taken; handle-taken; space-closed;
+            space-limit-reached
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
-                  value:
-                    type: urn:rechain-dao:problem:invitation-closed
-                    title: The invitation cannot be accepted any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: invitation-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvitationClosed"
                 email-taken:
-                  value:
-                    type: urn:rechain-dao:problem:email-taken
-                    title: The e-mail address belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: email-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/EmailTaken"
                 handle-taken:
-                  value:
-                    type: urn:rechain-dao:problem:handle-taken
-                    title: The handle belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: handle-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/HandleTaken"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         "410":
+          $ref: "#/components/responses/LinkClosed"
           description: "link-closed, with state and kind"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                link-closed:
-                  value:
-                    type: urn:rechain-dao:problem:link-closed
-                    title: "The link was used before, has expired or was withdrawn"
-                    status: 410
-                    detail: Explains what is wrong with this request.
-                    code: link-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: hashing is overloaded"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/login/mail:
     post:
       summary: Send me a link and a code to sign in
@@ -4575,86 +4975,19 @@ paths:
         "202":
           description: Accepted
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the operators have switched it off"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many mails were asked for"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
     get:
       summary: Whether I can sign in by mail
       operationId: mailSignInOffer
@@ -4668,26 +5001,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/MailSignInOffer"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/login/passkey:
     post:
       summary: Sign in with a passkey
@@ -4711,86 +5027,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/SignedIn"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: invalid-passkey
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                invalid-passkey:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-passkey
-                    title: The passkey was not accepted
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: invalid-passkey
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/InvalidPasskey"
         "403":
-          description: account-suspended
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                account-suspended:
-                  value:
-                    type: urn:rechain-dao:problem:account-suspended
-                    title: The account is suspended
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: account-suspended
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/AccountSuspended"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/login/passkey/options:
     post:
       summary: Begin to sign in with a passkey
@@ -4808,41 +5055,11 @@ paths:
               schema:
                 $ref: "#/components/schemas/PublicKeyCredentialRequestOptionsJSON"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "409":
-          description: passkeys-unavailable
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                passkeys-unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:passkeys-unavailable
-                    title: This platform has no address that passkeys work with
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: passkeys-unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PasskeysUnavailable"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/login/second-factor:
     post:
       summary: Complete a sign-in with a second factor
@@ -4865,22 +5082,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/SignedIn"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: "invalid-second-factor: try again with the same ticket. sign-in-expired:\
+          description: "invalid-second-factor: try again with the same ticket; sign-in-expired:\
             \ begin with the password again"
           content:
             application/problem+json:
@@ -4888,72 +5092,18 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 invalid-second-factor:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-second-factor
-                    title: The second factor was not accepted
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: invalid-second-factor
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvalidSecondFactor"
                 sign-in-expired:
-                  value:
-                    type: urn:rechain-dao:problem:sign-in-expired
-                    title: The sign-in took too long; begin again
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: sign-in-expired
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SignInExpired"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many failures, or overload"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/logout:
     post:
       summary: Sign out
@@ -4973,41 +5123,12 @@ paths:
         "204":
           description: Signed out
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: the request comes from another site"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/logout-everywhere:
     post:
       summary: Sign out everywhere
@@ -5020,56 +5141,13 @@ paths:
         "204":
           description: Signed out
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/oidc:
@@ -5086,26 +5164,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/ProviderOffer"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/oidc/begin:
     post:
       summary: Begin to sign in with the provider
@@ -5123,56 +5184,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/BegunSignIn"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: there is no provider"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the provider does not answer"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/oidc/finish:
     post:
       summary: Finish to sign in with the provider
@@ -5196,148 +5216,31 @@ paths:
               schema:
                 $ref: "#/components/schemas/SignedIn"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
+          $ref: "#/components/responses/IdentityNotProved"
           description: "identity-not-proved: the provider refuses the code"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                identity-not-proved:
-                  value:
-                    type: urn:rechain-dao:problem:identity-not-proved
-                    title: The provider has not proved who you are
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: identity-not-proved
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "403":
-          description: account-suspended
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                account-suspended:
-                  value:
-                    type: urn:rechain-dao:problem:account-suspended
-                    title: The account is suspended
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: account-suspended
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/AccountSuspended"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: there is no provider"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/EmailTaken"
           description: "email-taken: an account has confirmed your address"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                email-taken:
-                  value:
-                    type: urn:rechain-dao:problem:email-taken
-                    title: The e-mail address belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: email-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "410":
+          $ref: "#/components/responses/SignInClosed"
           description: "sign-in-closed: it was finished, has expired or began in another\
             \ browser"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                sign-in-closed:
-                  value:
-                    type: urn:rechain-dao:problem:sign-in-closed
-                    title: "The sign-in was finished, has expired or began in another\
-                      \ browser"
-                    status: 410
-                    detail: Explains what is wrong with this request.
-                    code: sign-in-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the provider does not answer"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/passkey-options:
     post:
       summary: Begin to register a passkey
@@ -5355,71 +5258,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/PublicKeyCredentialCreationOptionsJSON"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: recent-sign-in-required
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                recent-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:recent-sign-in-required
-                    title: Confirm your password first
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: recent-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/RecentSignInRequired"
         "409":
-          description: passkeys-unavailable
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                passkeys-unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:passkeys-unavailable
-                    title: This platform has no address that passkeys work with
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: passkeys-unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PasskeysUnavailable"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/passkeys:
@@ -5436,56 +5283,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Passkeys"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -5511,133 +5315,35 @@ paths:
               schema:
                 $ref: "#/components/schemas/NewPasskey"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: also if the passkey was not created for\
             \ /auth/passkey-options"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "409":
-          description: "passkey-taken, too-many-passkeys, passkeys-unavailable"
+          description: passkey-taken; too-many-passkeys; passkeys-unavailable
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 passkey-taken:
-                  value:
-                    type: urn:rechain-dao:problem:passkey-taken
-                    title: The passkey is registered already
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: passkey-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/PasskeyTaken"
                 too-many-passkeys:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-passkeys
-                    title: You have too many passkeys
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: too-many-passkeys
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/TooManyPasskeys"
                 passkeys-unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:passkeys-unavailable
-                    title: This platform has no address that passkeys work with
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: passkeys-unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/PasskeysUnavailable"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: hashing is overloaded"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/passkeys/{id}:
@@ -5647,11 +5353,7 @@ paths:
       tags:
       - auth
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -5666,101 +5368,20 @@ paths:
               schema:
                 $ref: "#/components/schemas/Passkey"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no passkey of mine"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     delete:
@@ -5769,95 +5390,24 @@ paths:
       tags:
       - auth
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "204":
           description: Removed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: recent-sign-in-required
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                recent-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:recent-sign-in-required
-                    title: Confirm your password first
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: recent-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/RecentSignInRequired"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no passkey of mine"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/LastSignInMethod"
           description: "last-sign-in-method: you could not sign in any more"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                last-sign-in-method:
-                  value:
-                    type: urn:rechain-dao:problem:last-sign-in-method
-                    title: You could not sign in any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: last-sign-in-method
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/password:
@@ -5874,56 +5424,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/PasswordState"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -5942,116 +5449,23 @@ paths:
         "204":
           description: Saved
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the password cannot be used"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: recent-sign-in-required
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                recent-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:recent-sign-in-required
-                    title: Confirm your password first
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: recent-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/RecentSignInRequired"
         "409":
-          description: password-exists
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                password-exists:
-                  value:
-                    type: urn:rechain-dao:problem:password-exists
-                    title: The account has a password
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: password-exists
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PasswordExists"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: hashing is overloaded"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/refresh:
@@ -6078,56 +5492,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/SignedIn"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: invalid-refresh-token
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                invalid-refresh-token:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-refresh-token
-                    title: The session has ended; sign in again
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: invalid-refresh-token
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/InvalidRefreshToken"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: the request comes from another site"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/register:
     post:
       summary: Register
@@ -6139,10 +5511,7 @@ paths:
       tags:
       - auth
       parameters:
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           application/json:
@@ -6157,109 +5526,29 @@ paths:
               schema:
                 $ref: "#/components/schemas/Account"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "409":
-          description: "email-taken, handle-taken"
+          description: email-taken; handle-taken
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 email-taken:
-                  value:
-                    type: urn:rechain-dao:problem:email-taken
-                    title: The e-mail address belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: email-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/EmailTaken"
                 handle-taken:
-                  value:
-                    type: urn:rechain-dao:problem:handle-taken
-                    title: The handle belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: handle-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/HandleTaken"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: hashing is overloaded"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/auth/second-factors:
     get:
       summary: My second factors
@@ -6276,56 +5565,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/SecondFactors"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/second-factors/authenticator-app:
@@ -6338,71 +5584,16 @@ paths:
         "204":
           description: Removed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: recent-sign-in-required
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                recent-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:recent-sign-in-required
-                    title: Confirm your password first
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: recent-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/RecentSignInRequired"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: I have none"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -6420,56 +5611,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/NewAuthenticatorApp"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: recent-sign-in-required
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                recent-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:recent-sign-in-required
-                    title: Confirm your password first
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: recent-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/RecentSignInRequired"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/second-factors/authenticator-app/confirmation:
@@ -6496,101 +5644,21 @@ paths:
               schema:
                 $ref: "#/components/schemas/RecoveryCodes"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the code is wrong, or it took too long"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: hashing is overloaded"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/second-factors/recovery-codes:
@@ -6610,86 +5678,18 @@ paths:
               schema:
                 $ref: "#/components/schemas/RecoveryCodes"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: recent-sign-in-required
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                recent-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:recent-sign-in-required
-                    title: Confirm your password first
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: recent-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/RecentSignInRequired"
         "409":
-          description: no-second-factor
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                no-second-factor:
-                  value:
-                    type: urn:rechain-dao:problem:no-second-factor
-                    title: The account has no second factor
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: no-second-factor
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NoSecondFactor"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: hashing is overloaded"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/sessions:
@@ -6699,15 +5699,8 @@ paths:
       tags:
       - auth
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: One page
@@ -6716,56 +5709,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageSessionView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     delete:
@@ -6777,56 +5727,13 @@ paths:
         "204":
           description: Ended
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/sessions/{id}:
@@ -6836,80 +5743,21 @@ paths:
       tags:
       - auth
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "204":
           description: Ended
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no open session of mine"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/auth/token:
@@ -6934,71 +5782,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/ProgramAccess"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: invalid-program-token
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                invalid-program-token:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-program-token
-                    title: "The token is unknown, has expired or was revoked"
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: invalid-program-token
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/InvalidProgramToken"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/ballot-links:
     post:
       summary: Get an access token for one ballot
@@ -7021,103 +5813,23 @@ paths:
               schema:
                 $ref: "#/components/schemas/BallotAccess"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "403":
+          $ref: "#/components/responses/FullSignInRequired"
           description: "full-sign-in-required: the space requires it, or the account\
             \ has a second factor"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                full-sign-in-required:
-                  value:
-                    type: urn:rechain-dao:problem:full-sign-in-required
-                    title: The link is not enough; sign in
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: full-sign-in-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "410":
+          $ref: "#/components/responses/LinkClosed"
           description: "link-closed, with state: EXPIRED if the vote is over, else\
             \ REVOKED"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                link-closed:
-                  value:
-                    type: urn:rechain-dao:problem:link-closed
-                    title: "The link was used before, has expired or was withdrawn"
-                    status: 410
-                    detail: Explains what is wrong with this request.
-                    code: link-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/invitation-links/{token}:
     get:
       summary: What an open link is for
@@ -7126,11 +5838,7 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: token
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Token"
       responses:
         "200":
           description: OK
@@ -7139,41 +5847,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/OwnInvitation"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no link that can still be used"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
     post:
       summary: Join a space by an open link
       description: "Also takes the token of a link from a mail, and joins with the\
@@ -7183,11 +5862,7 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: token
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Token"
       responses:
         "200":
           description: I was a member already
@@ -7202,119 +5877,33 @@ paths:
               schema:
                 $ref: "#/components/schemas/Member"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
-          description: "invitation-closed, joining-by-invitation, user-banned, space-closed,\
-            \ space-limit-reached"
+          description: invitation-closed; joining-by-invitation; user-banned; space-closed;
+            space-limit-reached
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
-                  value:
-                    type: urn:rechain-dao:problem:invitation-closed
-                    title: The invitation cannot be accepted any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: invitation-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvitationClosed"
                 joining-by-invitation:
-                  value:
-                    type: urn:rechain-dao:problem:joining-by-invitation
-                    title: Joining the space needs an invitation
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: joining-by-invitation
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/JoiningByInvitation"
                 user-banned:
-                  value:
-                    type: urn:rechain-dao:problem:user-banned
-                    title: The person is banned from the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: user-banned
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UserBanned"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/links/{token}:
@@ -7325,11 +5914,7 @@ paths:
       tags:
       - links
       parameters:
-      - name: token
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Token"
       requestBody:
         content:
           application/json:
@@ -7344,116 +5929,25 @@ paths:
               schema:
                 $ref: "#/components/schemas/UsedLink"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the new password cannot be used"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "409":
+          $ref: "#/components/responses/EmailTaken"
           description: "email-taken: another account has the address"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                email-taken:
-                  value:
-                    type: urn:rechain-dao:problem:email-taken
-                    title: The e-mail address belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: email-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "410":
+          $ref: "#/components/responses/LinkClosed"
           description: "link-closed, with state and kind"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                link-closed:
-                  value:
-                    type: urn:rechain-dao:problem:link-closed
-                    title: "The link was used before, has expired or was withdrawn"
-                    status: 410
-                    detail: Explains what is wrong with this request.
-                    code: link-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: hashing is overloaded"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
     get:
       summary: What a link from a mail is for
       description: This changes nothing.
@@ -7461,11 +5955,7 @@ paths:
       tags:
       - links
       parameters:
-      - name: token
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Token"
       responses:
         "200":
           description: OK
@@ -7474,56 +5964,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/Link"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "410":
+          $ref: "#/components/responses/LinkClosed"
           description: "link-closed, with state and kind"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                link-closed:
-                  value:
-                    type: urn:rechain-dao:problem:link-closed
-                    title: "The link was used before, has expired or was withdrawn"
-                    status: 410
-                    detail: Explains what is wrong with this request.
-                    code: link-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/operator/accounts:
     get:
       summary: "The accounts of the platform, newest first"
@@ -7532,31 +5980,19 @@ paths:
       tags:
       - operators
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Cursor"
       - description: The whole address
         example: ada@example.org
         name: email
         in: query
         schema:
           type: string
-      - description: "The whole handle, in any case"
-        example: ada
-        name: handle
-        in: query
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Handle"
       - name: id
         in: query
         schema:
           $ref: "#/components/schemas/UUID"
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Limit"
       - schema:
           $ref: "#/components/schemas/AccountStatus"
         name: status
@@ -7569,56 +6005,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/PagePlatformAccount"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/operator/accounts/{userId}/suspension:
@@ -7632,11 +6026,7 @@ paths:
       tags:
       - operators
       parameters:
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/UserId"
       requestBody:
         content:
           application/json:
@@ -7651,116 +6041,24 @@ paths:
               schema:
                 $ref: "#/components/schemas/PlatformAccount"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: there is no such account, or it was closed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/UserIsOperator"
           description: "user-is-operator: dismiss the operator first"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                user-is-operator:
-                  value:
-                    type: urn:rechain-dao:problem:user-is-operator
-                    title: The person is an operator of the platform
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: user-is-operator
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     delete:
@@ -7772,11 +6070,7 @@ paths:
       tags:
       - operators
       parameters:
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/UserId"
       responses:
         "200":
           description: Restored
@@ -7785,71 +6079,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/PlatformAccount"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: there is no such account, or it was closed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/operator/audit-log:
@@ -7866,10 +6106,7 @@ paths:
         in: query
         schema:
           $ref: "#/components/schemas/UUID"
-      - name: cursor
-        in: query
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Cursor"
       - description: "The earliest time, inclusive"
         example: 2026-12-24T18:00:00Z
         name: from
@@ -7880,11 +6117,7 @@ paths:
           $ref: "#/components/schemas/AuditKind"
         name: kind
         in: query
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Limit"
       - description: Only what is about this space
         name: spaceId
         in: query
@@ -7909,56 +6142,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageAuditEntry"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/operator/operators:
@@ -7976,56 +6167,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/Operators"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/operator/operators/{userId}:
@@ -8037,59 +6186,17 @@ paths:
       tags:
       - operators
       parameters:
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/UserId"
       responses:
         "204":
           description: Dismissed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
           description: "last-operator: appoint another one first; operator-by-configuration:\
             \ only a change of the configuration ends the role"
@@ -8099,27 +6206,11 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 last-operator:
-                  value:
-                    type: urn:rechain-dao:problem:last-operator
-                    title: The platform needs at least one operator
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: last-operator
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/LastOperator"
                 operator-by-configuration:
-                  value:
-                    type: urn:rechain-dao:problem:operator-by-configuration
-                    title: The configuration of the platform names this operator
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: operator-by-configuration
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/OperatorByConfiguration"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     put:
@@ -8129,11 +6220,7 @@ paths:
       tags:
       - operators
       parameters:
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/UserId"
       responses:
         "200":
           description: The person was an operator already
@@ -8148,86 +6235,20 @@ paths:
               schema:
                 $ref: "#/components/schemas/Operator"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no active account has this id"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: there are as many operators as there can be"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/operator/spaces:
@@ -8244,15 +6265,8 @@ paths:
         in: query
         schema:
           type: boolean
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       - description: A part of the name or slug. Case and accents do not matter.
         name: q
         in: query
@@ -8266,56 +6280,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/PagePlatformSpace"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}:
@@ -8326,11 +6298,7 @@ paths:
       tags:
       - operators
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: OK
@@ -8339,71 +6307,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/PlatformSpace"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}/closure:
@@ -8414,11 +6327,7 @@ paths:
       tags:
       - operators
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: Open
@@ -8427,87 +6336,20 @@ paths:
               schema:
                 $ref: "#/components/schemas/PlatformSpace"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: an owner has changed the space just now.\
             \ Try again"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     put:
@@ -8520,11 +6362,7 @@ paths:
       tags:
       - operators
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       requestBody:
         content:
           application/json:
@@ -8539,117 +6377,24 @@ paths:
               schema:
                 $ref: "#/components/schemas/PlatformSpace"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: an owner has changed the space just now.\
             \ Try again"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/operator/spaces/{spaceId}/limits:
@@ -8660,15 +6405,8 @@ paths:
       tags:
       - operators
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/SpaceId"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -8683,132 +6421,27 @@ paths:
               schema:
                 $ref: "#/components/schemas/SpaceLimits"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: the limits have changed since they were\
             \ read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "428":
+          $ref: "#/components/responses/PreconditionRequired"
           description: "precondition-required: send If-Match"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-required:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-required
-                    title: The request must say which version it changes
-                    status: 428
-                    detail: Explains what is wrong with this request.
-                    code: precondition-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -8819,11 +6452,7 @@ paths:
       tags:
       - operators
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: OK
@@ -8832,71 +6461,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/SpaceLimits"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not an operator"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/space-templates:
@@ -8914,26 +6488,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/SpaceTemplates"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces:
     get:
       summary: "The public spaces, newest first"
@@ -8942,24 +6499,14 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       - description: A part of the name. Case and accents do not matter.
         name: q
         in: query
         schema:
           type: string
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: One page
@@ -8970,26 +6517,9 @@ paths:
         "304":
           description: Not changed since the version in If-None-Match
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
     post:
       summary: Create a space
       description: I become its owner with weight 1. A template chooses who may join
@@ -8998,10 +6528,7 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           application/json:
@@ -9016,116 +6543,21 @@ paths:
               schema:
                 $ref: "#/components/schemas/Space"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "409":
-          description: slug-taken
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                slug-taken:
-                  value:
-                    type: urn:rechain-dao:problem:slug-taken
-                    title: The slug belongs to another space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: slug-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/SlugTaken"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}:
@@ -9136,15 +6568,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -9159,65 +6584,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Space"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
           description: "weights-do-not-fit: the decimals cannot hold a weight; weight-decimals-in-use:\
             \ a published proposal depends on the present ones"
@@ -9227,103 +6602,25 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 weights-do-not-fit:
-                  value:
-                    type: urn:rechain-dao:problem:weights-do-not-fit
-                    title: These decimals cannot hold all weights of the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: weights-do-not-fit
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/WeightsDoNotFit"
                 weight-decimals-in-use:
-                  value:
-                    type: urn:rechain-dao:problem:weight-decimals-in-use
-                    title: A published proposal depends on the decimals of weights
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: weight-decimals-in-use
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/WeightDecimalsInUse"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: the space has changed since it was read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "428":
+          $ref: "#/components/responses/PreconditionRequired"
           description: "precondition-required: send If-Match"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-required:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-required
-                    title: The request must say which version it changes
-                    status: 428
-                    detail: Explains what is wrong with this request.
-                    code: precondition-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the proposals cannot be checked before the decimals\
             \ change"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -9333,15 +6630,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: OK
@@ -9352,41 +6642,12 @@ paths:
         "304":
           description: Not changed since the version in If-None-Match
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/bans:
     get:
       summary: "Who is banned from a space, oldest first"
@@ -9395,20 +6656,9 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: One page
@@ -9417,71 +6667,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageBanView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -9493,11 +6689,7 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       requestBody:
         content:
           application/json:
@@ -9518,116 +6710,24 @@ paths:
               schema:
                 $ref: "#/components/schemas/Ban"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: my role does not allow this, or it is me"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such user"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/LastOwner"
           description: "last-owner: name another owner first"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                last-owner:
-                  value:
-                    type: urn:rechain-dao:problem:last-owner
-                    title: A space needs at least one owner
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: last-owner
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/bans/{userId}:
@@ -9639,86 +6739,24 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
       responses:
         "204":
           description: Lifted
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such person\
             \ in it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/changes:
@@ -9728,24 +6766,13 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: cursor
-        in: query
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Cursor"
       - schema:
           $ref: "#/components/schemas/ChangeKind"
         name: kind
         in: query
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Limit"
       - description: Only the weights and roles of this person
         name: userId
         in: query
@@ -9759,41 +6786,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/ChangeEntryPage"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/delegates:
     get:
       summary: The delegates who receive the most weight
@@ -9801,11 +6799,7 @@ paths:
       tags:
       - delegations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       - name: limit
         in: query
         schema:
@@ -9832,41 +6826,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/DelegateList"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/delegations:
     put:
       summary: Delegate my weight
@@ -9878,11 +6843,7 @@ paths:
       tags:
       - delegations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       requestBody:
         content:
           application/json:
@@ -9897,132 +6858,27 @@ paths:
               schema:
                 $ref: "#/components/schemas/Delegations"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: for example more than my whole weight,\
             \ or a delegate named twice"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: I am not a member"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: too-many-delegations
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-delegations:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-delegations
-                    title: You have delegations for too many topics and proposals
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: too-many-delegations
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/TooManyDelegations"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: delegate-not-a-member
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                delegate-not-a-member:
-                  value:
-                    type: urn:rechain-dao:problem:delegate-not-a-member
-                    title: A delegate is not a member of the space
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: delegate-not-a-member
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/DelegateNotAMember"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -10031,11 +6887,7 @@ paths:
       tags:
       - delegations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       responses:
         "200":
           description: OK
@@ -10044,71 +6896,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/Delegations"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/delegations/{delegateId}:
@@ -10125,80 +6922,21 @@ paths:
         required: true
         schema:
           $ref: "#/components/schemas/UUID"
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       responses:
         "204":
           description: Taken back
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/electorate:
@@ -10209,11 +6947,7 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       responses:
         "200":
           description: OK
@@ -10222,71 +6956,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/ElectorateSize"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only members may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitation-lists:
@@ -10303,74 +6983,18 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - description: "The number of a column and its ColumnMeaning, such as 3:WEIGHT.\
-          \ 0:WEIGHT says that no column has weights. Can be repeated; a later one\
-          \ replaces an earlier one."
-        name: column
-        in: query
-        schema:
-          type: array
-          items:
-            type: string
-      - description: Confirms the roles above member in a list of invitations
-        schema:
-          type: boolean
-        name: confirmRoles
-        in: query
-      - description: Whether 1.250 is one and a quarter (POINT) or 1250 (COMMA)
-        schema:
-          $ref: "#/components/schemas/DecimalMark"
-        name: decimalMark
-        in: query
-      - description: The encoding of a text that is not Unicode
-        example: windows-1256
-        name: encoding
-        in: query
-        schema:
-          type: string
-      - description: "A group of rows that a question names, with USE or SKIP, such\
-          \ as struck:SKIP. Can be repeated; a later one replaces an earlier one."
-        name: group
-        in: query
-        schema:
-          type: array
-          items:
-            type: string
-      - description: Takes the suggested answer to each question that has no other
-        schema:
-          type: boolean
-        name: guess
-        in: query
-      - description: "For a person in several rows: add the weights, use the first\
-          \ row, or refuse the others"
-        schema:
-          $ref: "#/components/schemas/ListRepeats"
-        name: repeated
-        in: query
-      - description: "Rounds weights as the sheet shows them, or else to four decimals"
-        schema:
-          type: boolean
-        name: rounded
-        in: query
-      - description: The name of the sheet to read
-        name: sheet
-        in: query
-        schema:
-          type: string
-      - description: Uses the valid rows although others are not valid
-        schema:
-          type: boolean
-        name: skipInvalid
-        in: query
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Column"
+      - $ref: "#/components/parameters/ConfirmRoles"
+      - $ref: "#/components/parameters/DecimalMark"
+      - $ref: "#/components/parameters/Encoding"
+      - $ref: "#/components/parameters/Group"
+      - $ref: "#/components/parameters/Guess"
+      - $ref: "#/components/parameters/Repeated"
+      - $ref: "#/components/parameters/Rounded"
+      - $ref: "#/components/parameters/Sheet"
+      - $ref: "#/components/parameters/SkipInvalid"
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           text/csv:
@@ -10396,178 +7020,45 @@ paths:
               schema:
                 $ref: "#/components/schemas/InvitationList"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: each error names its line, or the parameter\
             \ that is needed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "space-closed, space-limit-reached, state-conflict"
+          description: space-closed; space-limit-reached; state-conflict
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
         "413":
+          $ref: "#/components/responses/PayloadTooLarge"
           description: "payload-too-large: the list is over a limit"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many mails today"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: other large lists are being read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitation-lists/preview:
@@ -10578,77 +7069,18 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - description: "The number of a column and its ColumnMeaning, such as 3:WEIGHT.\
-          \ 0:WEIGHT says that no column has weights. Can be repeated; a later one\
-          \ replaces an earlier one."
-        name: column
-        in: query
-        schema:
-          type: array
-          items:
-            type: string
-      - description: Confirms the roles above member in a list of invitations
-        schema:
-          type: boolean
-        name: confirmRoles
-        in: query
-      - description: Whether 1.250 is one and a quarter (POINT) or 1250 (COMMA)
-        schema:
-          $ref: "#/components/schemas/DecimalMark"
-        name: decimalMark
-        in: query
-      - description: The encoding of a text that is not Unicode
-        example: windows-1256
-        name: encoding
-        in: query
-        schema:
-          type: string
-      - description: "A group of rows that a question names, with USE or SKIP, such\
-          \ as struck:SKIP. Can be repeated; a later one replaces an earlier one."
-        name: group
-        in: query
-        schema:
-          type: array
-          items:
-            type: string
-      - description: Takes the suggested answer to each question that has no other
-        schema:
-          type: boolean
-        name: guess
-        in: query
-      - description: "For a person in several rows: add the weights, use the first\
-          \ row, or refuse the others"
-        schema:
-          $ref: "#/components/schemas/ListRepeats"
-        name: repeated
-        in: query
-      - description: "Rounds weights as the sheet shows them, or else to four decimals"
-        schema:
-          type: boolean
-        name: rounded
-        in: query
-      - description: How many people to show
-        name: rows
-        in: query
-        schema:
-          type: integer
-          format: int32
-          default: 20
-      - description: The name of the sheet to read
-        name: sheet
-        in: query
-        schema:
-          type: string
-      - description: Uses the valid rows although others are not valid
-        schema:
-          type: boolean
-        name: skipInvalid
-        in: query
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Column"
+      - $ref: "#/components/parameters/ConfirmRoles"
+      - $ref: "#/components/parameters/DecimalMark"
+      - $ref: "#/components/parameters/Encoding"
+      - $ref: "#/components/parameters/Group"
+      - $ref: "#/components/parameters/Guess"
+      - $ref: "#/components/parameters/Repeated"
+      - $ref: "#/components/parameters/Rounded"
+      - $ref: "#/components/parameters/Rows"
+      - $ref: "#/components/parameters/Sheet"
+      - $ref: "#/components/parameters/SkipInvalid"
       requestBody:
         content:
           text/csv:
@@ -10674,116 +7106,26 @@ paths:
               schema:
                 $ref: "#/components/schemas/ListPreview"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the file cannot be read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
+          $ref: "#/components/responses/PayloadTooLarge"
           description: "payload-too-large: the list is over a limit"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: other large lists are being read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations:
@@ -10794,20 +7136,9 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       - description: Only invitations in this state
         schema:
           $ref: "#/components/schemas/InvitationState"
@@ -10826,71 +7157,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageInvitationView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -10905,15 +7182,8 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           application/json:
@@ -10934,170 +7204,41 @@ paths:
               schema:
                 $ref: "#/components/schemas/Invitation"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: my role does not allow this"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such user"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "already-member, user-banned, space-closed, space-limit-reached"
+          description: already-member; user-banned; space-closed; space-limit-reached
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 already-member:
-                  value:
-                    type: urn:rechain-dao:problem:already-member
-                    title: The person is a member of the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: already-member
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/AlreadyMember"
                 user-banned:
-                  value:
-                    type: urn:rechain-dao:problem:user-banned
-                    title: The person is banned from the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: user-banned
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UserBanned"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many mails today"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/resend:
@@ -11111,11 +7252,7 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       responses:
         "200":
           description: OK
@@ -11124,101 +7261,22 @@ paths:
               schema:
                 $ref: "#/components/schemas/ResentInvitations"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: space-closed
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/SpaceClosed"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: the space may send no more today"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/{invitationId}:
@@ -11229,119 +7287,42 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: invitationId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/InvitationId"
       responses:
         "204":
           description: Revoked
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: my role does not allow this"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such invitation"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/InvitationClosed"
           description: "invitation-closed: it was answered"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                invitation-closed:
-                  value:
-                    type: urn:rechain-dao:problem:invitation-closed
-                    title: The invitation cannot be accepted any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: invitation-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/{invitationId}/correct:
     post:
       summary: Correct the address of an invitation
+      description: "For owners and admins. Replaces a pending or expired invitation\
+        \ by one to this address, which keeps its place in running votes. The old\
+        \ link stops working. The log of the space tells of it, and so does the public\
+        \ log of each vote in which the place is taken."
       operationId: correctInvitation
       tags:
       - invitations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: invitationId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/InvitationId"
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           application/json:
@@ -11349,6 +7330,12 @@ paths:
               $ref: "#/components/schemas/AddressCorrectionRequest"
         required: true
       responses:
+        "200":
+          description: It has this address already; nothing was sent
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
         "201":
           description: The new invitation
           content:
@@ -11356,118 +7343,48 @@ paths:
               schema:
                 $ref: "#/components/schemas/Invitation"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: my role does not allow this"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such invitation"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "invitation-closed: it was answered or revoked, or has ended;\
-            \ space-closed; space-limit-reached"
+          description: "already-invited; already-member; user-banned; invitation-closed;\
+            \ space-closed; space-limit-reached; state-conflict: it has no address"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
+                already-invited:
+                  $ref: "#/components/examples/AlreadyInvited"
+                already-member:
+                  $ref: "#/components/examples/AlreadyMember"
+                user-banned:
+                  $ref: "#/components/examples/UserBanned"
                 invitation-closed:
-                  value:
-                    type: urn:rechain-dao:problem:invitation-closed
-                    title: The invitation cannot be accepted any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: invitation-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvitationClosed"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
+                state-conflict:
+                  $ref: "#/components/examples/StateConflict"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "429":
-          description: "too-many-requests: it was sent a few minutes ago"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/TooManyRequests"
+          description: "too-many-requests: too many mails today"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/invitations/{invitationId}/resend:
@@ -11480,16 +7397,8 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: invitationId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/InvitationId"
       responses:
         "200":
           description: Sent again
@@ -11498,65 +7407,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Invitation"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: my role does not allow this"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such invitation"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
           description: "invitation-closed: it was answered or revoked, or has ended;\
             \ space-closed; space-limit-reached"
@@ -11566,50 +7425,16 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
-                  value:
-                    type: urn:rechain-dao:problem:invitation-closed
-                    title: The invitation cannot be accepted any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: invitation-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvitationClosed"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: it was sent a few minutes ago"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join:
@@ -11622,15 +7447,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/IdempotencyKey"
       responses:
         "200":
           description: I was a member already
@@ -11645,135 +7463,37 @@ paths:
               schema:
                 $ref: "#/components/schemas/Member"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see. The owners of a private\
             \ space add its members"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "joining-by-request, joining-by-invitation, user-banned: the\
-            \ space does not let everyone join; space-closed, space-limit-reached"
+          description: "joining-by-request; joining-by-invitation: the space does\
+            \ not let everyone join; user-banned; space-closed; space-limit-reached"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 joining-by-request:
-                  value:
-                    type: urn:rechain-dao:problem:joining-by-request
-                    title: The owners and admins of the space decide who joins
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: joining-by-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/JoiningByRequest"
                 joining-by-invitation:
-                  value:
-                    type: urn:rechain-dao:problem:joining-by-invitation
-                    title: Joining the space needs an invitation
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: joining-by-invitation
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/JoiningByInvitation"
                 user-banned:
-                  value:
-                    type: urn:rechain-dao:problem:user-banned
-                    title: The person is banned from the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: user-banned
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UserBanned"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests:
@@ -11784,20 +7504,9 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: One page
@@ -11806,71 +7515,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageJoinRequestView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -11881,11 +7536,7 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       requestBody:
         content:
           application/json:
@@ -11906,149 +7557,38 @@ paths:
               schema:
                 $ref: "#/components/schemas/JoinRequest"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "already-member, user-banned, joining-by-invitation, space-closed,\
-            \ or state-conflict: everyone can join at once"
+          description: "already-member; user-banned; joining-by-invitation; space-closed;\
+            \ state-conflict: everyone can join at once"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 already-member:
-                  value:
-                    type: urn:rechain-dao:problem:already-member
-                    title: The person is a member of the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: already-member
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/AlreadyMember"
                 user-banned:
-                  value:
-                    type: urn:rechain-dao:problem:user-banned
-                    title: The person is banned from the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: user-banned
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UserBanned"
                 joining-by-invitation:
-                  value:
-                    type: urn:rechain-dao:problem:joining-by-invitation
-                    title: Joining the space needs an invitation
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: joining-by-invitation
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/JoiningByInvitation"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/me:
@@ -12059,80 +7599,21 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       responses:
         "204":
           description: Withdrawn
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/{userId}/admit:
@@ -12144,16 +7625,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
       requestBody:
         content:
           application/json:
@@ -12174,124 +7647,32 @@ paths:
               schema:
                 $ref: "#/components/schemas/Member"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: my role does not allow this"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such request"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "space-closed, space-limit-reached"
+          description: space-closed; space-limit-reached
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/join-requests/{userId}/refuse:
@@ -12303,85 +7684,23 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
       responses:
         "204":
           description: Refused
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such request"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/leave:
@@ -12392,95 +7711,24 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       responses:
         "204":
           description: Left
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/LastOwner"
           description: "last-owner: name another owner first"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                last-owner:
-                  value:
-                    type: urn:rechain-dao:problem:last-owner
-                    title: A space needs at least one owner
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: last-owner
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/members:
@@ -12491,20 +7739,9 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       - description: A part of the name or handle. Case and accents do not matter.
         name: q
         in: query
@@ -12518,41 +7755,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageMemberView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/members/export:
     get:
       summary: "All members of a space as a table, for spreadsheets"
@@ -12565,19 +7773,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - schema:
-          type: string
-          enum:
-          - csv
-          - xlsx
-          default: csv
-        name: format
-        in: query
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Format"
       responses:
         "200":
           description: The file
@@ -12590,41 +7787,13 @@ paths:
                 type: string
                 format: binary
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: format"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/members/export/checksum:
     get:
       summary: The SHA-256 of the exported members
@@ -12635,19 +7804,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - schema:
-          type: string
-          enum:
-          - csv
-          - xlsx
-          default: csv
-        name: format
-        in: query
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Format"
       responses:
         "200":
           description: The checksum and the name of the file
@@ -12656,41 +7814,13 @@ paths:
               schema:
                 type: string
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: format"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/members/{userId}:
     put:
       summary: Set the role and weight of a member
@@ -12702,16 +7832,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
       requestBody:
         content:
           application/json:
@@ -12738,65 +7860,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/Invitation"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: my role does not allow this"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such user"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
           description: "last-owner: name another owner first; user-banned: lift the\
             \ ban first; space-closed; space-limit-reached"
@@ -12806,73 +7878,19 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 last-owner:
-                  value:
-                    type: urn:rechain-dao:problem:last-owner
-                    title: A space needs at least one owner
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: last-owner
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/LastOwner"
                 user-banned:
-                  value:
-                    type: urn:rechain-dao:problem:user-banned
-                    title: The person is banned from the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: user-banned
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UserBanned"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     delete:
@@ -12885,16 +7903,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
       requestBody:
         content:
           application/json:
@@ -12905,117 +7915,25 @@ paths:
         "204":
           description: Removed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: my role does not allow this, or it is me. To go,\
             \ leave"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such member"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/LastOwner"
           description: "last-owner: name another owner first"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                last-owner:
-                  value:
-                    type: urn:rechain-dao:problem:last-owner
-                    title: A space needs at least one owner
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: last-owner
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/overview:
@@ -13025,15 +7943,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: OK
@@ -13044,41 +7955,12 @@ paths:
         "304":
           description: "Unchanged: If-None-Match has its ETag"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/power/{userId}:
     get:
       summary: "The weight of a member in a space, and its reasons"
@@ -13086,16 +7968,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
       - description: An instant in the past. By default it is now
         example: 2026-02-28T12:00:00Z
         name: at
@@ -13132,41 +8006,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/Power"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the time cannot be read or has not passed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/settings:
     get:
       summary: The governance settings of a space
@@ -13175,11 +8021,7 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
       - name: version
         in: query
         schema:
@@ -13194,41 +8036,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/SpaceSettingsVersion"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see, or no such version"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
     put:
       summary: Change the governance settings of a space
       description: "For its owners and admins, unless only proposals may change the\
@@ -13238,15 +8051,8 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -13261,156 +8067,40 @@ paths:
               schema:
                 $ref: "#/components/schemas/SpaceSettingsVersion"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "settings-by-proposal-only, or settings-unusable: no member\
-            \ could publish a proposal with them"
+          description: "settings-by-proposal-only; settings-unusable: no member could\
+            \ publish a proposal with them"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 settings-by-proposal-only:
-                  value:
-                    type: urn:rechain-dao:problem:settings-by-proposal-only
-                    title: Only a proposal can change the settings of the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: settings-by-proposal-only
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SettingsByProposalOnly"
                 settings-unusable:
-                  value:
-                    type: urn:rechain-dao:problem:settings-unusable
-                    title: No member could publish a proposal with these settings
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: settings-unusable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SettingsUnusable"
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: the settings have changed since they\
             \ were read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "428":
+          $ref: "#/components/responses/PreconditionRequired"
           description: "precondition-required: send If-Match"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-required:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-required
-                    title: The request must say which version it changes
-                    status: 428
-                    detail: Explains what is wrong with this request.
-                    code: precondition-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/weights:
@@ -13428,74 +8118,18 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - description: "The number of a column and its ColumnMeaning, such as 3:WEIGHT.\
-          \ 0:WEIGHT says that no column has weights. Can be repeated; a later one\
-          \ replaces an earlier one."
-        name: column
-        in: query
-        schema:
-          type: array
-          items:
-            type: string
-      - description: Confirms the roles above member in a list of invitations
-        schema:
-          type: boolean
-        name: confirmRoles
-        in: query
-      - description: Whether 1.250 is one and a quarter (POINT) or 1250 (COMMA)
-        schema:
-          $ref: "#/components/schemas/DecimalMark"
-        name: decimalMark
-        in: query
-      - description: The encoding of a text that is not Unicode
-        example: windows-1256
-        name: encoding
-        in: query
-        schema:
-          type: string
-      - description: "A group of rows that a question names, with USE or SKIP, such\
-          \ as struck:SKIP. Can be repeated; a later one replaces an earlier one."
-        name: group
-        in: query
-        schema:
-          type: array
-          items:
-            type: string
-      - description: Takes the suggested answer to each question that has no other
-        schema:
-          type: boolean
-        name: guess
-        in: query
-      - description: "For a person in several rows: add the weights, use the first\
-          \ row, or refuse the others"
-        schema:
-          $ref: "#/components/schemas/ListRepeats"
-        name: repeated
-        in: query
-      - description: "Rounds weights as the sheet shows them, or else to four decimals"
-        schema:
-          type: boolean
-        name: rounded
-        in: query
-      - description: The name of the sheet to read
-        name: sheet
-        in: query
-        schema:
-          type: string
-      - description: Uses the valid rows although others are not valid
-        schema:
-          type: boolean
-        name: skipInvalid
-        in: query
-      - name: Idempotency-Key
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Column"
+      - $ref: "#/components/parameters/ConfirmRoles"
+      - $ref: "#/components/parameters/DecimalMark"
+      - $ref: "#/components/parameters/Encoding"
+      - $ref: "#/components/parameters/Group"
+      - $ref: "#/components/parameters/Guess"
+      - $ref: "#/components/parameters/Repeated"
+      - $ref: "#/components/parameters/Rounded"
+      - $ref: "#/components/parameters/Sheet"
+      - $ref: "#/components/parameters/SkipInvalid"
+      - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
           text/csv:
@@ -13524,147 +8158,32 @@ paths:
               schema:
                 $ref: "#/components/schemas/WeightImport"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: each error names its line, or the parameter\
             \ that is needed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: the decimals of the space have just changed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
+          $ref: "#/components/responses/PayloadTooLarge"
           description: "payload-too-large: the list is over a limit"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: idempotency-key-reused
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/IdempotencyKeyReused"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: other large lists are being read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/weights/preview:
@@ -13676,77 +8195,18 @@ paths:
       tags:
       - spaces
       parameters:
-      - name: idOrSlug
-        in: path
-        required: true
-        schema:
-          type: string
-      - description: "The number of a column and its ColumnMeaning, such as 3:WEIGHT.\
-          \ 0:WEIGHT says that no column has weights. Can be repeated; a later one\
-          \ replaces an earlier one."
-        name: column
-        in: query
-        schema:
-          type: array
-          items:
-            type: string
-      - description: Confirms the roles above member in a list of invitations
-        schema:
-          type: boolean
-        name: confirmRoles
-        in: query
-      - description: Whether 1.250 is one and a quarter (POINT) or 1250 (COMMA)
-        schema:
-          $ref: "#/components/schemas/DecimalMark"
-        name: decimalMark
-        in: query
-      - description: The encoding of a text that is not Unicode
-        example: windows-1256
-        name: encoding
-        in: query
-        schema:
-          type: string
-      - description: "A group of rows that a question names, with USE or SKIP, such\
-          \ as struck:SKIP. Can be repeated; a later one replaces an earlier one."
-        name: group
-        in: query
-        schema:
-          type: array
-          items:
-            type: string
-      - description: Takes the suggested answer to each question that has no other
-        schema:
-          type: boolean
-        name: guess
-        in: query
-      - description: "For a person in several rows: add the weights, use the first\
-          \ row, or refuse the others"
-        schema:
-          $ref: "#/components/schemas/ListRepeats"
-        name: repeated
-        in: query
-      - description: "Rounds weights as the sheet shows them, or else to four decimals"
-        schema:
-          type: boolean
-        name: rounded
-        in: query
-      - description: How many people to show
-        name: rows
-        in: query
-        schema:
-          type: integer
-          format: int32
-          default: 20
-      - description: The name of the sheet to read
-        name: sheet
-        in: query
-        schema:
-          type: string
-      - description: Uses the valid rows although others are not valid
-        schema:
-          type: boolean
-        name: skipInvalid
-        in: query
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Column"
+      - $ref: "#/components/parameters/ConfirmRoles"
+      - $ref: "#/components/parameters/DecimalMark"
+      - $ref: "#/components/parameters/Encoding"
+      - $ref: "#/components/parameters/Group"
+      - $ref: "#/components/parameters/Guess"
+      - $ref: "#/components/parameters/Repeated"
+      - $ref: "#/components/parameters/Rounded"
+      - $ref: "#/components/parameters/Rows"
+      - $ref: "#/components/parameters/Sheet"
+      - $ref: "#/components/parameters/SkipInvalid"
       requestBody:
         content:
           text/csv:
@@ -13772,116 +8232,26 @@ paths:
               schema:
                 $ref: "#/components/schemas/ListPreview"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the file cannot be read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: only owners and admins may"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
+          $ref: "#/components/responses/PayloadTooLarge"
           description: "payload-too-large: the list is over a limit"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: other large lists are being read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users:
@@ -13893,12 +8263,7 @@ paths:
       tags:
       - users
       parameters:
-      - description: "The whole handle, in any case"
-        example: ada
-        name: handle
-        in: query
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Handle"
       - description: The id of an account. Repeat the parameter for each
         name: id
         in: query
@@ -13915,26 +8280,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/People"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/users/me:
     patch:
       summary: Change my profile
@@ -13942,10 +8290,7 @@ paths:
       tags:
       - users
       parameters:
-      - name: If-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -13960,132 +8305,27 @@ paths:
               schema:
                 $ref: "#/components/schemas/Account"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the account was closed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "412":
+          $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: the profile has changed since it was\
             \ read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-failed:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-failed
-                    title: The resource has changed since you read it
-                    status: 412
-                    detail: Explains what is wrong with this request.
-                    code: precondition-failed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "428":
+          $ref: "#/components/responses/PreconditionRequired"
           description: "precondition-required: send If-Match"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                precondition-required:
-                  value:
-                    type: urn:rechain-dao:problem:precondition-required
-                    title: The request must say which version it changes
-                    status: 428
-                    detail: Explains what is wrong with this request.
-                    code: precondition-required
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -14102,71 +8342,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/Account"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the account was closed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     delete:
@@ -14181,86 +8366,19 @@ paths:
         "204":
           description: Closed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the account was closed before"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/LastOwner"
           description: "last-owner: hand over your spaces first"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                last-owner:
-                  value:
-                    type: urn:rechain-dao:problem:last-owner
-                    title: A space needs at least one owner
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: last-owner
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/data:
@@ -14282,101 +8400,23 @@ paths:
                 type: string
                 format: binary
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: the token of a program"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the account was closed"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: wait before the next one"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: a part of my data cannot be read at the moment"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/email:
@@ -14398,101 +8438,20 @@ paths:
         "202":
           description: The link will be sent
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: wrong-password
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                wrong-password:
-                  value:
-                    type: urn:rechain-dao:problem:wrong-password
-                    title: The current password is wrong
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: wrong-password
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/WrongPassword"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many failures or mails, or overload"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/email/confirmation:
@@ -14507,86 +8466,19 @@ paths:
         "202":
           description: The mail will be sent
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: the address is confirmed, or you have none"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: the address has got too many mails lately"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/identities:
@@ -14604,56 +8496,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageIdentityView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -14680,22 +8529,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Identity"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: "unauthenticated, identity-not-proved: the provider refuses\
+          description: "unauthenticated; identity-not-proved: the provider refuses\
             \ the code"
           content:
             application/problem+json:
@@ -14703,156 +8539,39 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/Unauthenticated"
                 identity-not-proved:
-                  value:
-                    type: urn:rechain-dao:problem:identity-not-proved
-                    title: The provider has not proved who you are
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: identity-not-proved
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/IdentityNotProved"
         "403":
-          description: wrong-password
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                wrong-password:
-                  value:
-                    type: urn:rechain-dao:problem:wrong-password
-                    title: The current password is wrong
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: wrong-password
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/WrongPassword"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: there is no provider"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "identity-taken, state-conflict: you have too many identities"
+          description: "identity-taken; state-conflict: you have too many identities"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 identity-taken:
-                  value:
-                    type: urn:rechain-dao:problem:identity-taken
-                    title: The identity belongs to another account
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: identity-taken
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/IdentityTaken"
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
         "410":
-          description: sign-in-closed
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                sign-in-closed:
-                  value:
-                    type: urn:rechain-dao:problem:sign-in-closed
-                    title: "The sign-in was finished, has expired or began in another\
-                      \ browser"
-                    status: 410
-                    detail: Explains what is wrong with this request.
-                    code: sign-in-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/SignInClosed"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many failures, or overload"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the provider does not answer"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/identities/{id}:
@@ -14862,95 +8581,24 @@ paths:
       tags:
       - users
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "204":
           description: Removed
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no identity of mine"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/LastSignInMethod"
           description: "last-sign-in-method: you could not sign in any more"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                last-sign-in-method:
-                  value:
-                    type: urn:rechain-dao:problem:last-sign-in-method
-                    title: You could not sign in any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: last-sign-in-method
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/invitations:
@@ -14961,15 +8609,8 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: One page
@@ -14978,56 +8619,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageOwnInvitationView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/invitations/{invitationId}/accept:
@@ -15039,11 +8637,7 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: invitationId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/InvitationId"
       responses:
         "200":
           description: I was a member already; my role and weight stay
@@ -15058,110 +8652,31 @@ paths:
               schema:
                 $ref: "#/components/schemas/Member"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no invitation of mine"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: "invitation-closed, user-banned, space-closed, space-limit-reached"
+          description: invitation-closed; user-banned; space-closed; space-limit-reached
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
                 invitation-closed:
-                  value:
-                    type: urn:rechain-dao:problem:invitation-closed
-                    title: The invitation cannot be accepted any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: invitation-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvitationClosed"
                 user-banned:
-                  value:
-                    type: urn:rechain-dao:problem:user-banned
-                    title: The person is banned from the space
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: user-banned
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/UserBanned"
                 space-closed:
-                  value:
-                    type: urn:rechain-dao:problem:space-closed
-                    title: The space is closed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
-                  value:
-                    type: urn:rechain-dao:problem:space-limit-reached
-                    title: The space has reached one of its limits
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: space-limit-reached
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/SpaceLimitReached"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/invitations/{invitationId}/decline:
@@ -15173,95 +8688,23 @@ paths:
       tags:
       - invitations
       parameters:
-      - name: invitationId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/InvitationId"
       responses:
         "204":
           description: Declined
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no invitation of mine"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: invitation-closed
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                invitation-closed:
-                  value:
-                    type: urn:rechain-dao:problem:invitation-closed
-                    title: The invitation cannot be accepted any more
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: invitation-closed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/InvitationClosed"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/spaces:
@@ -15273,15 +8716,8 @@ paths:
       tags:
       - users
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: One page
@@ -15290,56 +8726,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageOwnSpaceView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/tokens:
@@ -15349,15 +8742,8 @@ paths:
       tags:
       - users
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: One page
@@ -15366,56 +8752,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageProgramTokenView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -15440,116 +8783,22 @@ paths:
               schema:
                 $ref: "#/components/schemas/NewProgramToken"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: wrong-password
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                wrong-password:
-                  value:
-                    type: urn:rechain-dao:problem:wrong-password
-                    title: The current password is wrong
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: wrong-password
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/WrongPassword"
         "409":
-          description: too-many-program-tokens
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-program-tokens:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-program-tokens
-                    title: You have too many tokens for programs
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: too-many-program-tokens
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/TooManyProgramTokens"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many failures, or overload"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/tokens/{id}:
@@ -15560,80 +8809,21 @@ paths:
       tags:
       - users
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "204":
           description: Revoked
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no valid token of mine"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/{id}:
@@ -15643,11 +8833,7 @@ paths:
       tags:
       - users
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: OK
@@ -15656,41 +8842,11 @@ paths:
               schema:
                 $ref: "#/components/schemas/PublicAccount"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
-          description: not-found
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/NotFound"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
 info:
   title: "REChain DAO: users and spaces"
   version: "1"

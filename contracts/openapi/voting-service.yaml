@@ -1,3 +1,4 @@
+# Generated from the service's code; contracts/README.md says how. Do not edit.
 ---
 openapi: 3.1.0
 components:
@@ -2090,6 +2091,383 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
+  responses:
+    Forbidden:
+      description: forbidden
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            forbidden:
+              $ref: "#/components/examples/Forbidden"
+    InternalError:
+      description: internal-error
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            internal-error:
+              $ref: "#/components/examples/InternalError"
+    InvalidBallot:
+      description: invalid-ballot
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            invalid-ballot:
+              $ref: "#/components/examples/InvalidBallot"
+    InvalidTrusteeMessage:
+      description: invalid-trustee-message
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            invalid-trustee-message:
+              $ref: "#/components/examples/InvalidTrusteeMessage"
+    MalformedRequest:
+      description: malformed-request
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            malformed-request:
+              $ref: "#/components/examples/MalformedRequest"
+    NotEligible:
+      description: not-eligible
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            not-eligible:
+              $ref: "#/components/examples/NotEligible"
+    NotFound:
+      description: not-found
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            not-found:
+              $ref: "#/components/examples/NotFound"
+    OtherError:
+      description: Any other error
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    PayloadTooLarge:
+      description: payload-too-large
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            payload-too-large:
+              $ref: "#/components/examples/PayloadTooLarge"
+    ResultSealed:
+      description: result-sealed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            result-sealed:
+              $ref: "#/components/examples/ResultSealed"
+    SecretVote:
+      description: secret-vote
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            secret-vote:
+              $ref: "#/components/examples/SecretVote"
+    StateConflict:
+      description: state-conflict
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            state-conflict:
+              $ref: "#/components/examples/StateConflict"
+    TooManyRequests:
+      description: too-many-requests
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            too-many-requests:
+              $ref: "#/components/examples/TooManyRequests"
+    Unauthenticated:
+      description: unauthenticated
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unauthenticated:
+              $ref: "#/components/examples/Unauthenticated"
+    Unavailable:
+      description: unavailable
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unavailable:
+              $ref: "#/components/examples/Unavailable"
+    UnsupportedMediaType:
+      description: unsupported-media-type
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            unsupported-media-type:
+              $ref: "#/components/examples/UnsupportedMediaType"
+    WithdrawalNotAllowed:
+      description: withdrawal-not-allowed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            withdrawal-not-allowed:
+              $ref: "#/components/examples/WithdrawalNotAllowed"
+  examples:
+    AlreadyVoted:
+      value:
+        type: urn:rechain-dao:problem:already-voted
+        title: Your ballot on this proposal cannot be changed
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: already-voted
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Forbidden:
+      value:
+        type: urn:rechain-dao:problem:forbidden
+        title: You are not allowed to do this
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: forbidden
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    IdempotencyKeyReused:
+      value:
+        type: urn:rechain-dao:problem:idempotency-key-reused
+        title: The idempotency key was used for another request
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: idempotency-key-reused
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InternalError:
+      value:
+        type: urn:rechain-dao:problem:internal-error
+        title: Unexpected error
+        status: 500
+        detail: Explains what is wrong with this request.
+        code: internal-error
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidBallot:
+      value:
+        type: urn:rechain-dao:problem:invalid-ballot
+        title: The ballot breaks a rule of its voting system
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: invalid-ballot
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidTrusteeMessage:
+      value:
+        type: urn:rechain-dao:problem:invalid-trustee-message
+        title: "A trustee's message does not have its form, or its proof is false"
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: invalid-trustee-message
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MalformedRequest:
+      value:
+        type: urn:rechain-dao:problem:malformed-request
+        title: The request is not well formed
+        status: 400
+        detail: Explains what is wrong with this request.
+        code: malformed-request
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NoResult:
+      value:
+        type: urn:rechain-dao:problem:no-result
+        title: A canceled vote has no result
+        status: 404
+        detail: Explains what is wrong with this request.
+        code: no-result
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NoWeightLeft:
+      value:
+        type: urn:rechain-dao:problem:no-weight-left
+        title: Everyone who delegated weight to you has voted in person
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: no-weight-left
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NotEligible:
+      value:
+        type: urn:rechain-dao:problem:not-eligible
+        title: You have no vote on this proposal
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: not-eligible
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NotFound:
+      value:
+        type: urn:rechain-dao:problem:not-found
+        title: Not found
+        status: 404
+        detail: Explains what is wrong with this request.
+        code: not-found
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    PayloadTooLarge:
+      value:
+        type: urn:rechain-dao:problem:payload-too-large
+        title: The request body is too large
+        status: 413
+        detail: Explains what is wrong with this request.
+        code: payload-too-large
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ResultNotReady:
+      value:
+        type: urn:rechain-dao:problem:result-not-ready
+        title: There is no certified result yet
+        status: 404
+        detail: Explains what is wrong with this request.
+        code: result-not-ready
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ResultSealed:
+      value:
+        type: urn:rechain-dao:problem:result-sealed
+        title: Hidden until voting closes
+        status: 423
+        detail: Explains what is wrong with this request.
+        code: result-sealed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SecretVote:
+      value:
+        type: urn:rechain-dao:problem:secret-vote
+        title: The ballots of this vote are secret
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: secret-vote
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    StateConflict:
+      value:
+        type: urn:rechain-dao:problem:state-conflict
+        title: The current state does not allow this
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: state-conflict
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyRequests:
+      value:
+        type: urn:rechain-dao:problem:too-many-requests
+        title: Too many requests
+        status: 429
+        detail: Explains what is wrong with this request.
+        code: too-many-requests
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unauthenticated:
+      value:
+        type: urn:rechain-dao:problem:unauthenticated
+        title: A valid access token is needed
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: unauthenticated
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    Unavailable:
+      value:
+        type: urn:rechain-dao:problem:unavailable
+        title: The service cannot answer at the moment
+        status: 503
+        detail: Explains what is wrong with this request.
+        code: unavailable
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    UnsupportedMediaType:
+      value:
+        type: urn:rechain-dao:problem:unsupported-media-type
+        title: The media type of the body is not supported here
+        status: 415
+        detail: Explains what is wrong with this request.
+        code: unsupported-media-type
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    WithdrawalNotAllowed:
+      value:
+        type: urn:rechain-dao:problem:withdrawal-not-allowed
+        title: The rules of this proposal do not allow withdrawing a ballot
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: withdrawal-not-allowed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+  parameters:
+    Cursor:
+      name: cursor
+      in: query
+      schema:
+        type: string
+    Format:
+      schema:
+        type: string
+        enum:
+        - csv
+        - xlsx
+        default: csv
+      name: format
+      in: query
+    GroupId:
+      name: groupId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    Id:
+      name: id
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    IfNoneMatch:
+      name: If-None-Match
+      in: header
+      schema:
+        type: string
+    Limit:
+      name: limit
+      in: query
+      schema:
+        type: integer
+        format: int32
+    Names:
+      description: Whether the last column has the present names of the voters. By
+        default true for XLSX and false for CSV.
+      name: names
+      in: query
+      schema:
+        type: boolean
+    SpaceId:
+      name: spaceId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    UserId:
+      name: userId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
 tags:
 - name: log
 - name: trustees
@@ -2102,11 +2480,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The link as it is now
@@ -2115,86 +2489,20 @@ paths:
               schema:
                 $ref: "#/components/schemas/AuditorLink"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no owner or admin"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you are no member of its space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     post:
@@ -2204,11 +2512,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The link as it is now
@@ -2217,86 +2521,20 @@ paths:
               schema:
                 $ref: "#/components/schemas/AuditorLink"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no owner or admin"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you are no member of its space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     delete:
@@ -2305,11 +2543,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The link as it is now
@@ -2318,86 +2552,20 @@ paths:
               schema:
                 $ref: "#/components/schemas/AuditorLink"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no owner or admin"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you are no member of its space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/ballot:
@@ -2408,93 +2576,21 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
-          description: withdrawal-not-allowed
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                withdrawal-not-allowed:
-                  value:
-                    type: urn:rechain-dao:problem:withdrawal-not-allowed
-                    title: The rules of this proposal do not allow withdrawing a ballot
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: withdrawal-not-allowed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/WithdrawalNotAllowed"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     get:
@@ -2503,11 +2599,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The ballot
@@ -2516,72 +2608,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/MyBallot"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, you may not see it, or you have\
             \ no ballot on it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     put:
@@ -2593,11 +2630,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       - name: Idempotency-Key
         in: header
         schema:
@@ -2704,66 +2737,17 @@ paths:
               schema:
                 $ref: "#/components/schemas/Receipt"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the body or the idempotency key does not\
             \ have the expected form"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/NotEligible"
           description: "not-eligible: no weight in the frozen electorate"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-eligible:
-                  value:
-                    type: urn:rechain-dao:problem:not-eligible
-                    title: You have no vote on this proposal
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: not-eligible
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
           description: "already-voted, with revision and castAt; no-weight-left: everyone\
             \ who delegated weight to you has voted in person; state-conflict, with\
@@ -2774,59 +2758,15 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 already-voted:
-                  value:
-                    type: urn:rechain-dao:problem:already-voted
-                    title: Your ballot on this proposal cannot be changed
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: already-voted
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/AlreadyVoted"
                 no-weight-left:
-                  value:
-                    type: urn:rechain-dao:problem:no-weight-left
-                    title: Everyone who delegated weight to you has voted in person
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: no-weight-left
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NoWeightLeft"
                 state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/StateConflict"
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           description: "invalid-ballot, with field and rule; idempotency-key-reused"
           content:
@@ -2835,73 +2775,21 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 invalid-ballot:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-ballot
-                    title: The ballot breaks a rule of its voting system
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: invalid-ballot
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/InvalidBallot"
                 idempotency-key-reused:
-                  value:
-                    type: urn:rechain-dao:problem:idempotency-key-reused
-                    title: The idempotency key was used for another request
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: idempotency-key-reused
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/IdempotencyKeyReused"
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: too many secret ballots wait for their\
             \ check; repeat the same request after Retry-After"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "500":
+          $ref: "#/components/responses/InternalError"
           description: "internal-error: it was not stored"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                internal-error:
-                  value:
-                    type: urn:rechain-dao:problem:internal-error
-                    title: Unexpected error
-                    status: 500
-                    detail: Explains what is wrong with this request.
-                    code: internal-error
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: repeat the same request after Retry-After"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/ballot/credential:
@@ -2911,11 +2799,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The election and my credential
@@ -2924,87 +2808,21 @@ paths:
               schema:
                 $ref: "#/components/schemas/BallotCredential"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/NotEligible"
           description: "not-eligible: no weight in the frozen electorate"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-eligible:
-                  value:
-                    type: urn:rechain-dao:problem:not-eligible
-                    title: You have no vote on this proposal
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: not-eligible
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: the vote is not secret, has not opened, or\
             \ has ended"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/ballot/preview:
@@ -3017,11 +2835,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -3036,116 +2850,23 @@ paths:
               schema:
                 $ref: "#/components/schemas/BallotPreview"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
+          $ref: "#/components/responses/InvalidBallot"
           description: "invalid-ballot, with field and rule"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                invalid-ballot:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-ballot
-                    title: The ballot breaks a rule of its voting system
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: invalid-ballot
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/ballot/status:
@@ -3155,11 +2876,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The status
@@ -3168,71 +2885,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/BallotStatus"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/ballots:
@@ -3247,20 +2909,9 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: A page of ballots
@@ -3269,56 +2920,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/PagePublicBallot"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: limit or cursor"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/ballots/export:
     get:
       summary: "All ballots of a proposal as a table, for spreadsheets"
@@ -3329,25 +2940,9 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - schema:
-          type: string
-          enum:
-          - csv
-          - xlsx
-          default: csv
-        name: format
-        in: query
-      - description: Whether the last column has the present names of the voters.
-          By default true for XLSX and false for CSV.
-        name: names
-        in: query
-        schema:
-          type: boolean
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Format"
+      - $ref: "#/components/parameters/Names"
       responses:
         "200":
           description: The file
@@ -3360,56 +2955,16 @@ paths:
                 type: string
                 format: binary
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: format"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/ballots/export/archive:
     get:
       summary: "All that is needed to verify a closed vote, as one file"
@@ -3420,11 +2975,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       - description: The size of an earlier checkpoint. The archive then proves that
           the log continues it.
         name: since
@@ -3448,20 +2999,7 @@ paths:
                 type: string
                 format: binary
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
           description: "not-found: no such proposal, or you may not see it; result-not-ready,\
             \ with endsAt; no-result: the vote was canceled"
@@ -3471,67 +3009,21 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NotFound"
                 result-not-ready:
-                  value:
-                    type: urn:rechain-dao:problem:result-not-ready
-                    title: There is no certified result yet
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: result-not-ready
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ResultNotReady"
                 no-result:
-                  value:
-                    type: urn:rechain-dao:problem:no-result
-                    title: A canceled vote has no result
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: no-result
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NoResult"
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes, and not certified\
             \ yet"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the result is not in the log yet; repeat the\
             \ request after Retry-After"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/ballots/export/checksum:
     get:
       summary: The SHA-256 of the exported ballots
@@ -3541,25 +3033,9 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - schema:
-          type: string
-          enum:
-          - csv
-          - xlsx
-          default: csv
-        name: format
-        in: query
-      - description: Whether the last column has the present names of the voters.
-          By default true for XLSX and false for CSV.
-        name: names
-        in: query
-        schema:
-          type: boolean
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Format"
+      - $ref: "#/components/parameters/Names"
       responses:
         "200":
           description: The checksum and the name of the file
@@ -3568,56 +3044,16 @@ paths:
               schema:
                 type: string
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: format"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/ballots/export/encrypted-archive:
     get:
       summary: The archive of a secret vote whose totals are still encrypted
@@ -3627,11 +3063,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       - description: The size of an earlier checkpoint
         name: since
         in: query
@@ -3648,72 +3080,19 @@ paths:
                 type: string
                 format: binary
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: the vote does not wait for trustees"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the totals are not in the log yet; repeat the\
             \ request after Retry-After"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/ballots/export/vote-file:
     get:
       summary: A closed vote as a vote file
@@ -3724,11 +3103,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The file
@@ -3737,20 +3112,7 @@ paths:
               schema:
                 type: object
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
           description: "not-found: no such proposal, or you may not see it; result-not-ready,\
             \ with endsAt; no-result: the vote was canceled"
@@ -3760,66 +3122,20 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NotFound"
                 result-not-ready:
-                  value:
-                    type: urn:rechain-dao:problem:result-not-ready
-                    title: There is no certified result yet
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: result-not-ready
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ResultNotReady"
                 no-result:
-                  value:
-                    type: urn:rechain-dao:problem:no-result
-                    title: A canceled vote has no result
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: no-result
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NoResult"
         "409":
+          $ref: "#/components/responses/SecretVote"
           description: "secret-vote: no ballot can be read"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                secret-vote:
-                  value:
-                    type: urn:rechain-dao:problem:secret-vote
-                    title: The ballots of this vote are secret
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: secret-vote
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes, and not certified\
             \ yet"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/electorate:
     get:
       summary: "How many may vote, and with what total weight"
@@ -3829,11 +3145,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The electorate
@@ -3842,41 +3154,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Electorate"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/electorate/voters:
     get:
       summary: "Who may vote, each with the weight from the start"
@@ -3886,20 +3169,9 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: A page of voters
@@ -3908,42 +3180,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageListedVoter"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: limit or cursor"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, you may not see it, or its vote\
             \ has not started"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/electorate/{userId}:
     get:
       summary: "The weight of a voter on a proposal, and where it comes from"
@@ -3954,16 +3198,8 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/UserId"
       responses:
         "200":
           description: The voter
@@ -3972,42 +3208,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/VoterView"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such voter or proposal, or you may not see the\
             \ proposal"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/electorate/{userId}/received:
     get:
       summary: "The weight that a voter received, delegation by delegation"
@@ -4015,25 +3222,10 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: userId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/UserId"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: A page of received weight
@@ -4042,41 +3234,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageFlow"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: limit or cursor"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/result:
     get:
       summary: The certified result
@@ -4087,20 +3251,13 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       - name: explain
         in: query
         schema:
           type: boolean
           default: false
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: The result
@@ -4859,20 +4016,7 @@ paths:
         "304":
           description: "Unchanged: If-None-Match has its ETag"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
           description: "not-found: no such proposal, or you may not see it; result-not-ready,\
             \ with endsAt; no-result: the vote was canceled"
@@ -4882,51 +4026,17 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NotFound"
                 result-not-ready:
-                  value:
-                    type: urn:rechain-dao:problem:result-not-ready
-                    title: There is no certified result yet
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: result-not-ready
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ResultNotReady"
                 no-result:
-                  value:
-                    type: urn:rechain-dao:problem:no-result
-                    title: A canceled vote has no result
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: no-result
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NoResult"
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes, and not certified\
             \ yet"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/result/export:
     get:
       summary: "The certified result as a table, for spreadsheets"
@@ -4936,19 +4046,8 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - schema:
-          type: string
-          enum:
-          - csv
-          - xlsx
-          default: csv
-        name: format
-        in: query
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Format"
       responses:
         "200":
           description: The file
@@ -4961,20 +4060,8 @@ paths:
                 type: string
                 format: binary
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: format"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
           description: "not-found: no such proposal, or you may not see it; result-not-ready,\
             \ with endsAt; no-result: the vote was canceled"
@@ -4984,51 +4071,17 @@ paths:
                 $ref: "#/components/schemas/Problem"
               examples:
                 not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NotFound"
                 result-not-ready:
-                  value:
-                    type: urn:rechain-dao:problem:result-not-ready
-                    title: There is no certified result yet
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: result-not-ready
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/ResultNotReady"
                 no-result:
-                  value:
-                    type: urn:rechain-dao:problem:no-result
-                    title: A canceled vote has no result
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: no-result
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+                  $ref: "#/components/examples/NoResult"
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes, and not certified\
             \ yet"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/secret:
     get:
       summary: "Who holds the key of a secret vote, its turnout, and who has still\
@@ -5037,11 +4090,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The state
@@ -5050,42 +4099,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/SecretVote"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, you may not see it, or it is\
             \ no secret vote that has opened"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/secret/decryption:
     put:
       summary: Sends my part of decrypting the totals
@@ -5095,11 +4115,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -5110,134 +4126,28 @@ paths:
         "204":
           description: "It is stored, or no longer needed"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no trustee of this vote"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, you may not see it, or it is\
             \ no secret vote that has opened"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: the totals are not added up yet, or the vote\
             \ was canceled"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: invalid-trustee-message
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                invalid-trustee-message:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-trustee-message
-                    title: "A trustee's message does not have its form, or its proof\
-                      \ is false"
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: invalid-trustee-message
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/InvalidTrusteeMessage"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/secret/reminders:
@@ -5247,11 +4157,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       requestBody:
         content:
           application/json:
@@ -5262,133 +4168,29 @@ paths:
         "204":
           description: The trustee is told
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no owner, admin or trustee"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, you are no member of its space,\
             \ or it is no secret vote that has opened"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: the result does not wait for this person,\
             \ or they were reminded in the last ten minutes"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/secret/share:
@@ -5398,11 +4200,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: The share
@@ -5411,72 +4209,18 @@ paths:
               schema:
                 $ref: "#/components/schemas/TrusteeShare"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no trustee of this vote"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, you may not see it, or it is\
             \ no secret vote that has opened"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/proposals/{id}/stream:
@@ -5491,11 +4235,7 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       - name: Last-Event-ID
         in: header
         schema:
@@ -5510,86 +4250,21 @@ paths:
         "204":
           description: "The vote is over, and Last-Event-ID names its last event"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "429":
+          $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: you have too many streams open"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                too-many-requests:
-                  value:
-                    type: urn:rechain-dao:problem:too-many-requests
-                    title: Too many requests
-                    status: 429
-                    detail: Explains what is wrong with this request.
-                    code: too-many-requests
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: there are too many streams; try again after Retry-After"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/tally:
     get:
       summary: How the vote stands
@@ -5600,15 +4275,8 @@ paths:
       tags:
       - votes
       parameters:
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: The tally
@@ -5619,56 +4287,15 @@ paths:
         "304":
           description: "Unchanged: If-None-Match has its ETag"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "423":
+          $ref: "#/components/responses/ResultSealed"
           description: "result-sealed: hidden until voting closes"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                result-sealed:
-                  value:
-                    type: urn:rechain-dao:problem:result-sealed
-                    title: Hidden until voting closes
-                    status: 423
-                    detail: Explains what is wrong with this request.
-                    code: result-sealed
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/withdrawals/{choice}:
     put:
       summary: Enters that a candidate has withdrawn from an election
@@ -5685,11 +4312,7 @@ paths:
         schema:
           type: integer
           format: int32
-      - name: id
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Id"
       responses:
         "200":
           description: All who have withdrawn
@@ -5698,102 +4321,24 @@ paths:
               schema:
                 $ref: "#/components/schemas/Withdrawals"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no owner or admin"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal or candidate, or you are no member\
             \ of its space"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: the vote is no election, or is over"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/trustees:
@@ -5803,11 +4348,7 @@ paths:
       tags:
       - trustees
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: The trustees
@@ -5816,86 +4357,19 @@ paths:
               schema:
                 $ref: "#/components/schemas/Trustees"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space, or you are no member of it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
     put:
@@ -5906,11 +4380,7 @@ paths:
       tags:
       - trustees
       parameters:
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/SpaceId"
       requestBody:
         content:
           application/json:
@@ -5925,117 +4395,26 @@ paths:
               schema:
                 $ref: "#/components/schemas/Trustees"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: the people are not different members, or\
             \ the threshold is not more than half of them and at most all"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no owner or admin"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space, or you are no member of it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/trustees/{groupId}:
@@ -6046,16 +4425,8 @@ paths:
       tags:
       - trustees
       parameters:
-      - name: groupId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/GroupId"
+      - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
           description: The trustees
@@ -6064,86 +4435,20 @@ paths:
               schema:
                 $ref: "#/components/schemas/Trustees"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no owner or admin"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space, or you are no member of it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/trustees/{groupId}/message:
@@ -6153,16 +4458,8 @@ paths:
       tags:
       - trustees
       parameters:
-      - name: groupId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/GroupId"
+      - $ref: "#/components/parameters/SpaceId"
       requestBody:
         content:
           application/json:
@@ -6177,148 +4474,30 @@ paths:
               schema:
                 $ref: "#/components/schemas/Trustees"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are not one of these trustees"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space, or you are no member of it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: it is another round, or you have sent another\
             \ message in it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          description: invalid-trustee-message
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                invalid-trustee-message:
-                  value:
-                    type: urn:rechain-dao:problem:invalid-trustee-message
-                    title: "A trustee's message does not have its form, or its proof\
-                      \ is false"
-                    status: 422
-                    detail: Explains what is wrong with this request.
-                    code: invalid-trustee-message
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/InvalidTrusteeMessage"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/spaces/{spaceId}/trustees/{groupId}/reminders:
@@ -6328,16 +4507,8 @@ paths:
       tags:
       - trustees
       parameters:
-      - name: groupId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
-      - name: spaceId
-        in: path
-        required: true
-        schema:
-          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/GroupId"
+      - $ref: "#/components/parameters/SpaceId"
       requestBody:
         content:
           application/json:
@@ -6352,132 +4523,28 @@ paths:
               schema:
                 $ref: "#/components/schemas/Trustees"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
+          $ref: "#/components/responses/Forbidden"
           description: "forbidden: you are no owner, admin or trustee"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no such space, or you are no member of it"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "409":
+          $ref: "#/components/responses/StateConflict"
           description: "state-conflict: the ceremony does not wait for this person,\
             \ or they were reminded in the last ten minutes"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                state-conflict:
-                  value:
-                    type: urn:rechain-dao:problem:state-conflict
-                    title: The current state does not allow this
-                    status: 409
-                    detail: Explains what is wrong with this request.
-                    code: state-conflict
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "413":
-          description: payload-too-large
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                payload-too-large:
-                  value:
-                    type: urn:rechain-dao:problem:payload-too-large
-                    title: The request body is too large
-                    status: 413
-                    detail: Explains what is wrong with this request.
-                    code: payload-too-large
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/PayloadTooLarge"
         "415":
-          description: unsupported-media-type
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unsupported-media-type:
-                  value:
-                    type: urn:rechain-dao:problem:unsupported-media-type
-                    title: The media type of the body is not supported here
-                    status: 415
-                    detail: Explains what is wrong with this request.
-                    code: unsupported-media-type
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/UnsupportedMediaType"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: the membership cannot be checked now"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/ballots:
@@ -6488,15 +4555,8 @@ paths:
       tags:
       - votes
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: A page of ballots
@@ -6505,56 +4565,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageMyBallot"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: limit or cursor"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/ineligible-votes:
@@ -6572,71 +4590,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/IneligibleVoteList"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         "503":
+          $ref: "#/components/responses/Unavailable"
           description: "unavailable: repeat the request after Retry-After"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unavailable:
-                  value:
-                    type: urn:rechain-dao:problem:unavailable
-                    title: The service cannot answer at the moment
-                    status: 503
-                    detail: Explains what is wrong with this request.
-                    code: unavailable
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/pending-votes:
@@ -6650,15 +4613,8 @@ paths:
       tags:
       - votes
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: A page of votes
@@ -6667,56 +4623,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/PagePendingVote"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: limit or cursor"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/vote-overview:
@@ -6734,56 +4648,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/VoteOverview"
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/users/me/votes:
@@ -6795,15 +4666,8 @@ paths:
       tags:
       - votes
       parameters:
-      - name: cursor
-        in: query
-        schema:
-          type: string
-      - name: limit
-        in: query
-        schema:
-          type: integer
-          format: int32
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
       responses:
         "200":
           description: A page of votes
@@ -6812,56 +4676,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/PageMyVote"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: limit or cursor"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         "401":
-          description: unauthenticated
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                unauthenticated:
-                  value:
-                    type: urn:rechain-dao:problem:unauthenticated
-                    title: A valid access token is needed
-                    status: 401
-                    detail: Explains what is wrong with this request.
-                    code: unauthenticated
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: forbidden
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                forbidden:
-                  value:
-                    type: urn:rechain-dao:problem:forbidden
-                    title: You are not allowed to do this
-                    status: 403
-                    detail: Explains what is wrong with this request.
-                    code: forbidden
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/Forbidden"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
   /api/v1/vote-summaries:
@@ -6882,10 +4704,7 @@ paths:
           type: array
           items:
             type: string
-      - name: If-None-Match
-        in: header
-        schema:
-          type: string
+      - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
           description: The summaries
@@ -6896,27 +4715,11 @@ paths:
         "304":
           description: "Unchanged: If-None-Match has its ETag"
         "400":
+          $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: no id, more than 50, or one that is not\
             \ valid"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /log/checkpoint:
     get:
       summary: The newest checkpoint of the public log
@@ -6933,26 +4736,10 @@ paths:
               schema:
                 type: string
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the log is just beginning"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /log/keys:
     get:
       summary: "The public keys of checkpoints and receipts, also the earlier ones"
@@ -6967,11 +4754,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/LogKeys"
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /log/proof/{id}/{hash}:
     get:
       summary: The proof that a ballot or another record is in the log
@@ -7001,41 +4784,12 @@ paths:
               schema:
                 type: string
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: it is not in the log, or not yet"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /log/tile/{level}/{index}:
     get:
       summary: "A tile of hashes or entries, as C2SP tlog-tiles describes it"
@@ -7066,41 +4820,12 @@ paths:
                 type: string
                 format: binary
         "400":
-          description: malformed-request
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                malformed-request:
-                  value:
-                    type: urn:rechain-dao:problem:malformed-request
-                    title: The request is not well formed
-                    status: 400
-                    detail: Explains what is wrong with this request.
-                    code: malformed-request
-                    traceId: 0af7651916cd43dd8448eb211c80319c
+          $ref: "#/components/responses/MalformedRequest"
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: the log has no such tile"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
   /log/witnessed:
     get:
       summary: The newest checkpoint that witnesses have cosigned
@@ -7115,26 +4840,10 @@ paths:
               schema:
                 type: string
         "404":
+          $ref: "#/components/responses/NotFound"
           description: "not-found: no witness has cosigned"
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
-              examples:
-                not-found:
-                  value:
-                    type: urn:rechain-dao:problem:not-found
-                    title: Not found
-                    status: 404
-                    detail: Explains what is wrong with this request.
-                    code: not-found
-                    traceId: 0af7651916cd43dd8448eb211c80319c
         default:
-          description: Any other error
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/Problem"
+          $ref: "#/components/responses/OtherError"
 info:
   title: "REChain DAO: votes"
   version: "1"

@@ -2,6 +2,7 @@ package com.rechain.dao.media.address;
 
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -47,7 +48,7 @@ public class AddressResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = AddressesView.class)))
-    @APIResponse(responseCode = "503", description = "membership-unknown")
+    @Problems("membership-unknown")
     public Response addresses(@NotNull @Valid AddressesRequest request) {
         return Response.ok(addresses.of(request.keys(), caller.require().userId()))
                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)

@@ -2,6 +2,7 @@ package com.rechain.dao.media.pdf;
 
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -49,8 +50,7 @@ public class PdfResource {
                     @Content(
                             mediaType = PDF,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @APIResponse(responseCode = "413", description = "payload-too-large")
-    @APIResponse(responseCode = "503", description = "unavailable, membership-unknown")
+    @Problems({"payload-too-large", "unavailable", "membership-unknown"})
     public Response typeset(@NotNull @Valid PdfRequest request) throws InterruptedException {
         return Response.ok(pdfs.typeset(request, caller.require().userId()), PDF)
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"document.pdf\"")

@@ -3,6 +3,7 @@ package com.rechain.dao.media.removal;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -41,11 +42,8 @@ public class RemovalResource {
                             + " the platform can remove every file, for good: the moderation log shows their reason, and the"
                             + " same file cannot be uploaded there again. Shared caches forget it within a day.")
     @APIResponse(responseCode = "204", description = "It is removed")
-    @APIResponse(responseCode = "400", description = "malformed-request: moderators need a reason")
-    @APIResponse(responseCode = "403", description = "forbidden")
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(responseCode = "409", description = "file-in-use")
-    @APIResponse(responseCode = "503", description = "membership-unknown; unavailable")
+    @Problems("malformed-request: moderators need a reason")
+    @Problems({"forbidden", "not-found", "file-in-use", "membership-unknown", "unavailable"})
     public Response remove(
             @Parameter(description = "The key of the file") @PathParam("id") String key,
             @Parameter(description = "Why a moderator removes it, at most 1,000 characters")

@@ -3,6 +3,7 @@ package com.rechain.dao.media.serving;
 import com.rechain.dao.media.address.SignedAddresses;
 import com.rechain.dao.media.file.ReadableFile;
 import com.rechain.dao.media.file.ReadableFiles;
+import com.rechain.dao.platform.openapi.Problems;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
@@ -92,7 +93,7 @@ public class FileResource {
                         schema = @Schema(type = SchemaType.STRING, format = "binary"))
             })
     @APIResponse(responseCode = "304", description = "It is the one that If-None-Match names")
-    @APIResponse(responseCode = "404", description = "not-found")
+    @Problems("not-found")
     public Response file(
             @PathParam("name") String name,
             @QueryParam("until") @Nullable String until,

@@ -2,6 +2,7 @@ package com.rechain.dao.media.serving;
 
 import com.rechain.dao.media.file.ReadableFile;
 import com.rechain.dao.media.file.ReadableFiles;
+import com.rechain.dao.platform.openapi.Problems;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
@@ -56,7 +57,7 @@ public class ImageResource {
                         schema = @Schema(type = SchemaType.STRING, format = "binary"))
             })
     @APIResponse(responseCode = "304", description = "It is the one that If-None-Match names")
-    @APIResponse(responseCode = "404", description = "not-found")
+    @Problems("not-found")
     public Response image(
             @Parameter(example = "mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c-800.webp")
                     @PathParam("name")

@@ -9,6 +9,7 @@ import com.rechain.dao.media.upload.body.UploadSlots;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import io.quarkus.security.Authenticated;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "uploads")
 @Authenticated
 @RunOnVirtualThread
-@APIResponse(responseCode = "404", description = "not-found")
+@Problems("not-found")
 public class PartResource {
     private final PartialUploads partial;
     private final FileCatalogue files;
@@ -79,7 +80,7 @@ public class PartResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = FileView.class)))
-    @APIResponse(responseCode = "409", description = "state-conflict: parts are missing")
+    @Problems("state-conflict: parts are missing")
     public Response file(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
         Optional<PartialUpload> upload = partial.find(id, userId);
@@ -147,23 +148,13 @@ public class PartResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = FileView.class)))
     @APIResponse(responseCode = "204", description = "The part is stored; more can follow")
-    @APIResponse(responseCode = "403", description = "forbidden; upload-quota-reached")
-    @APIResponse(responseCode = "408", description = "request-timeout")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict: the part does not begin where the stored ones end; space-closed; file-removed")
-    @APIResponse(responseCode = "415", description = "unsupported-media-type; file-unsupported")
-    @APIResponse(
-            responseCode = "422",
-            description =
-                    "file-disguised; file-damaged; picture-too-large; file-with-scripts; file-with-macros;"
-                            + " file-encrypted; document-too-large; file-infected")
-    @APIResponse(
-            responseCode = "503",
-            description =
-                    "uploads-busy; storage-unavailable; virus-check-unavailable; membership-unknown")
-    @APIResponse(responseCode = "507", description = "storage-full")
+    @Problems({"forbidden", "upload-quota-reached", "request-timeout"})
+    @Problems("state-conflict: the part does not begin where the stored ones end")
+    @Problems({"space-closed", "file-removed", "unsupported-media-type", "file-unsupported"})
+    @Problems({"file-disguised", "file-damaged", "picture-too-large", "file-with-scripts"})
+    @Problems({"file-with-macros", "file-encrypted", "document-too-large", "file-infected"})
+    @Problems({"uploads-busy", "storage-unavailable", "virus-check-unavailable"})
+    @Problems({"membership-unknown", "storage-full"})
     public Response append(
             @PathParam("id") UUID id,
             @HeaderParam(UploadHeaders.OFFSET) @Nullable Long offset,

@@ -11,6 +11,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
@@ -100,21 +101,11 @@ public class UploadResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = FileView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden; upload-quota-reached")
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(responseCode = "408", description = "request-timeout")
-    @APIResponse(responseCode = "409", description = "space-closed; file-removed")
-    @APIResponse(responseCode = "415", description = "file-unsupported")
-    @APIResponse(
-            responseCode = "422",
-            description =
-                    "file-disguised; file-damaged; picture-too-large; file-with-scripts; file-with-macros;"
-                            + " file-encrypted; document-too-large; file-infected")
-    @APIResponse(
-            responseCode = "503",
-            description =
-                    "uploads-busy; storage-unavailable; virus-check-unavailable; membership-unknown")
-    @APIResponse(responseCode = "507", description = "storage-full")
+    @Problems({"forbidden", "upload-quota-reached", "not-found", "request-timeout", "space-closed"})
+    @Problems({"file-removed", "file-unsupported", "file-disguised", "file-damaged"})
+    @Problems({"picture-too-large", "file-with-scripts", "file-with-macros", "file-encrypted"})
+    @Problems({"document-too-large", "file-infected", "uploads-busy", "storage-unavailable"})
+    @Problems({"virus-check-unavailable", "membership-unknown", "storage-full"})
     public Response upload(
             @Parameter(description = "Without it, the file is a picture for the own profile")
                     @QueryParam("spaceId")

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
@@ -39,9 +40,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "webhooks")
 @Authenticated
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden")
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"forbidden", "not-found", "membership-unknown"})
 public class WebhookResource {
     private final Webhooks webhooks;
     private final WebhookAccess access;
@@ -91,8 +90,7 @@ public class WebhookResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = WebhookView.class)))
-    @APIResponse(responseCode = "409", description = "webhooks-off; too-many-webhooks")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
+    @Problems({"webhooks-off", "too-many-webhooks", "idempotency-key-reused"})
     public Response add(
             @PathParam("spaceId") UUID spaceId,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -139,10 +137,8 @@ public class WebhookResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = WebhookView.class)))
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: it has changed since it was read")
-    @APIResponse(responseCode = "428", description = "precondition-required: send If-Match")
+    @Problems("precondition-failed: it has changed since it was read")
+    @Problems("precondition-required: send If-Match")
     public Response set(
             @PathParam("spaceId") UUID spaceId,
             @PathParam("webhookId") UUID webhookId,

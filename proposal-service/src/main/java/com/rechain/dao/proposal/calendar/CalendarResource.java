@@ -7,6 +7,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.request.IfNoneMatch;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/proposals/calendar")
 @Tag(name = "proposals")
 @RunOnVirtualThread
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems("membership-unknown")
 public class CalendarResource {
     private static final String CALENDAR = "text/calendar";
 
@@ -85,7 +86,7 @@ public class CalendarResource {
             description = "The calendar",
             content = @Content(mediaType = CALENDAR, schema = @Schema(type = SchemaType.STRING)))
     @APIResponse(responseCode = "304", description = "The calendar with that ETag is still current")
-    @APIResponse(responseCode = "404", description = "not-found: no such space")
+    @Problems("not-found: no such space")
     public Response calendar(
             @QueryParam("spaceId") @Nullable UUID spaceId,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
@@ -108,9 +109,7 @@ public class CalendarResource {
             description = "The calendar",
             content = @Content(mediaType = CALENDAR, schema = @Schema(type = SchemaType.STRING)))
     @APIResponse(responseCode = "304", description = "The calendar with that ETag is still current")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: the address does not work any more")
+    @Problems("not-found: the address does not work any more")
     public Response secretCalendar(
             @PathParam("key") String key,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
@@ -140,8 +139,8 @@ public class CalendarResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = CalendarAddressView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: not a member of the space")
-    @APIResponse(responseCode = "404", description = "not-found: no such space")
+    @Problems("forbidden: not a member of the space")
+    @Problems("not-found: no such space")
     public Response renewAddress(@QueryParam("spaceId") @Nullable UUID spaceId) {
         UUID userId = caller.require().userId();
         if (spaceId == null) {

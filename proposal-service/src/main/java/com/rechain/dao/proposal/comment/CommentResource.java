@@ -5,6 +5,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.runtime.MemoryFirst;
@@ -51,8 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("/api/v1/proposals/{id}/comments")
 @Tag(name = "comments")
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"not-found", "membership-unknown"})
 public class CommentResource {
     private final CommentService comments;
     private final CommentReads reads;
@@ -154,14 +154,10 @@ public class CommentResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = CommentView.class)))
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: not a member of the space; muted, with mutedUntil")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict: the proposal is a draft; discussion-closed; space-closed")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
+    @Problems("forbidden: not a member of the space")
+    @Problems("muted, with mutedUntil")
+    @Problems("state-conflict: the proposal is a draft")
+    @Problems({"discussion-closed", "space-closed", "idempotency-key-reused"})
     public Response add(
             @PathParam("id") UUID id,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -211,7 +207,7 @@ public class CommentResource {
                     "For the author of the comment and for moderators. The comment stays in the list without its text. Moderators can still"
                             + " read a text that was hidden, reported, or taken down by a moderator.")
     @APIResponse(responseCode = "204", description = "The text of the comment was removed")
-    @APIResponse(responseCode = "403", description = "forbidden")
+    @Problems("forbidden")
     public Response takeDown(@PathParam("id") UUID id, @PathParam("commentId") UUID commentId) {
         UUID userId = caller.require().userId();
         return AccessResponses.whenVisible(

@@ -9,6 +9,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.proposal.ProposalProblem;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("/api/v1/proposals")
 @Tag(name = "proposals")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems("membership-unknown")
 public class ProposalReadResource {
     private static final String RULES_HASH = "Rules-Hash";
 
@@ -101,15 +102,9 @@ public class ProposalReadResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = SummaryPage.class)))
     @APIResponse(responseCode = "304", description = "The page with that ETag is still current")
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: a query parameter is invalid")
-    @APIResponse(
-            responseCode = "401",
-            description = "unauthenticated: sign in to list your own drafts")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space, or you may not see it")
+    @Problems("malformed-request: a query parameter is invalid")
+    @Problems("unauthenticated: sign in to list your own drafts")
+    @Problems("not-found: no such space, or you may not see it")
     public CompletionStage<Response> list(
             @BeanParam ListParameters parameters,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
@@ -138,9 +133,7 @@ public class ProposalReadResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ProposalView.class)))
     @APIResponse(responseCode = "304", description = "The proposal with that ETag is still current")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: there is no such proposal, or you may not see it")
+    @Problems("not-found: there is no such proposal, or you may not see it")
     public CompletionStage<Response> get(
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
@@ -182,7 +175,7 @@ public class ProposalReadResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = RulesSchema.class)))
     @APIResponse(responseCode = "304", description = "The rules with that ETag are still current")
-    @APIResponse(responseCode = "404", description = "not-found")
+    @Problems("not-found")
     public Response rules(
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
@@ -224,7 +217,7 @@ public class ProposalReadResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = VersionPage.class)))
     @APIResponse(responseCode = "304", description = "The page with that ETag is still current")
-    @APIResponse(responseCode = "404", description = "not-found")
+    @Problems("not-found")
     public Response versions(
             @PathParam("id") UUID id,
             @QueryParam("limit")

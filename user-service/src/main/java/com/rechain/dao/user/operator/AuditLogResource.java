@@ -2,6 +2,7 @@ package com.rechain.dao.user.operator;
 
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.paging.PageLimit;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.shared.audit.AuditEntry;
 import com.rechain.dao.user.shared.audit.AuditFilter;
 import com.rechain.dao.user.shared.audit.AuditKind;
@@ -21,10 +22,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +52,8 @@ public class AuditLogResource {
             operationId = "listAuditEntries",
             summary = "What operators did, and who got which role in a space, newest first",
             description = "For operators. Entries are never changed, and deleted after 180 days.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = AuditPage.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: I am not an operator")
+    @APIResponseSchema(value = AuditPage.class, responseDescription = "One page")
+    @Problems("forbidden: I am not an operator")
     public Response list(
             @Parameter(description = "Only what this person did") @QueryParam("actorId")
                     @Nullable UUID actorId,

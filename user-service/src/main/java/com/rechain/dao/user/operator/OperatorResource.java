@@ -2,6 +2,7 @@ package com.rechain.dao.user.operator;
 
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.operator.OperatorOutcome.AlreadyOperator;
 import com.rechain.dao.user.operator.OperatorOutcome.Appointed;
@@ -30,6 +31,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Lists, appoints and dismisses operators of the platform over HTTP. */
@@ -38,7 +40,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden: I am not an operator")
+@Problems("forbidden: I am not an operator")
 public class OperatorResource {
     private final Operators operators;
     private final OperatorAccess access;
@@ -57,9 +59,7 @@ public class OperatorResource {
             operationId = "listOperators",
             summary = "Who operates the platform",
             description = "For operators.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = OperatorList.class)))
+    @APIResponseSchema(OperatorList.class)
     public Response list() {
         access.require();
         return Response.ok(new OperatorList(operators.list()))
@@ -81,10 +81,8 @@ public class OperatorResource {
             responseCode = "200",
             description = "The person was an operator already",
             content = @Content(schema = @Schema(implementation = OperatorView.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no active account has this id")
-    @APIResponse(
-            responseCode = "409",
-            description = "state-conflict: there are as many operators as there can be")
+    @Problems("not-found: no active account has this id")
+    @Problems("state-conflict: there are as many operators as there can be")
     public Response appoint(@PathParam("userId") UUID userId) {
         return respond(operators.appoint(access.require(), userId));
     }
@@ -98,11 +96,8 @@ public class OperatorResource {
                     "For operators, who can also dismiss themselves. It takes effect at once. Doing it again changes"
                             + " nothing.")
     @APIResponse(responseCode = "204", description = "Dismissed")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "last-operator: appoint another one first; operator-by-configuration: only a change of the"
-                            + " configuration ends the role")
+    @Problems("last-operator: appoint another one first")
+    @Problems("operator-by-configuration: only a change of the configuration ends the role")
     public Response dismiss(@PathParam("userId") UUID userId) {
         return respond(operators.dismiss(access.require(), userId));
     }

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.casting;
 
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.voting.box.Box;
@@ -40,6 +41,7 @@ import org.eclipse.microprofile.openapi.annotations.headers.Header;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -116,32 +118,18 @@ public class BallotResource {
                         schema = @Schema(type = SchemaType.STRING))
             },
             content = @Content(schema = @Schema(implementation = Receipt.class)))
-    @APIResponse(
-            responseCode = "400",
-            description =
-                    "malformed-request: the body or the idempotency key does not have the expected form")
-    @APIResponse(
-            responseCode = "403",
-            description = "not-eligible: no weight in the frozen electorate")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "already-voted, with revision and castAt; no-weight-left: everyone who delegated weight to you has voted in person;"
-                            + " state-conflict, with state, startsAt and endsAt")
-    @APIResponse(
-            responseCode = "422",
-            description = "invalid-ballot, with field and rule; idempotency-key-reused")
-    @APIResponse(
-            responseCode = "429",
-            description =
-                    "too-many-requests: too many secret ballots wait for their check; repeat the same request after Retry-After")
-    @APIResponse(responseCode = "500", description = "internal-error: it was not stored")
-    @APIResponse(
-            responseCode = "503",
-            description = "unavailable: repeat the same request after Retry-After")
+    @Problems("malformed-request: the body or the idempotency key does not have the expected form")
+    @Problems("not-eligible: no weight in the frozen electorate")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("already-voted, with revision and castAt")
+    @Problems("no-weight-left: everyone who delegated weight to you has voted in person")
+    @Problems("state-conflict, with state, startsAt and endsAt")
+    @Problems("invalid-ballot, with field and rule")
+    @Problems("idempotency-key-reused")
+    @Problems(
+            "too-many-requests: too many secret ballots wait for their check; repeat the same request after Retry-After")
+    @Problems("internal-error: it was not stored")
+    @Problems("unavailable: repeat the same request after Retry-After")
     public CompletionStage<Response> cast(
             @PathParam("id") UUID proposalId,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -187,14 +175,8 @@ public class BallotResource {
     @Operation(
             operationId = "myBallot",
             summary = "My current ballot on a proposal, with its receipt")
-    @APIResponse(
-            responseCode = "200",
-            description = "The ballot",
-            content = @Content(schema = @Schema(implementation = MyBallot.class)))
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal, you may not see it, or you have no ballot on it")
+    @APIResponseSchema(value = MyBallot.class, responseDescription = "The ballot")
+    @Problems("not-found: no such proposal, you may not see it, or you have no ballot on it")
     public Response mine(@PathParam("id") UUID proposalId) {
         UUID voterId = caller.require().userId();
         return boxes.find(proposalId, Optional.of(voterId))
@@ -214,10 +196,10 @@ public class BallotResource {
             operationId = "withdrawBallot",
             summary = "Refuses to withdraw my ballot",
             description = "No rules allow withdrawing a ballot yet. A ballot can be replaced.")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
-    @APIResponse(responseCode = "409", description = "withdrawal-not-allowed")
+    // Without any @APIResponse, Quarkus would describe a success.
+    @APIResponse(responseCode = "400", description = "Bad Request")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("withdrawal-not-allowed")
     public Response withdraw(@PathParam("id") UUID proposalId) {
         return boxes.find(proposalId, caller.userId())
                 .map(_ -> responses.notWithdrawable())
@@ -234,14 +216,9 @@ public class BallotResource {
             description =
                     "Writes nothing, and the result may change. The outcome is FIRST, REPLACE or REPEAT if the ballot would be accepted; otherwise"
                             + " NOT_ELIGIBLE, NO_WEIGHT_LEFT, ALREADY_VOTED or NOT_OPEN.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The preview",
-            content = @Content(schema = @Schema(implementation = BallotPreview.class)))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
-    @APIResponse(responseCode = "422", description = "invalid-ballot, with field and rule")
+    @APIResponseSchema(value = BallotPreview.class, responseDescription = "The preview")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("invalid-ballot, with field and rule")
     public Response preview(@PathParam("id") UUID proposalId, BallotRequest request) {
         UUID voterId = caller.require().userId();
         Optional<Box> box = boxes.find(proposalId, Optional.of(voterId));

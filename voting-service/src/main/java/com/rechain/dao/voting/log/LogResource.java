@@ -2,6 +2,7 @@ package com.rechain.dao.voting.log;
 
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.log.Tile;
@@ -27,6 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The HTTP routes of the public log. They need no token, because the log has only hashes. */
@@ -70,7 +72,7 @@ public class LogResource {
                     @Content(
                             mediaType = MediaType.TEXT_PLAIN,
                             schema = @Schema(type = SchemaType.STRING)))
-    @APIResponse(responseCode = "404", description = "not-found: the log is just beginning")
+    @Problems("not-found: the log is just beginning")
     public Response checkpoint() {
         return text(
                 log.head().newest().map(SignedCheckpoint::note),
@@ -89,7 +91,7 @@ public class LogResource {
                     @Content(
                             mediaType = MediaType.TEXT_PLAIN,
                             schema = @Schema(type = SchemaType.STRING)))
-    @APIResponse(responseCode = "404", description = "not-found: no witness has cosigned")
+    @Problems("not-found: no witness has cosigned")
     public Response witnessed() {
         return text(
                 Optional.ofNullable(log.head().witnessed()).map(SignedCheckpoint::note),
@@ -102,10 +104,7 @@ public class LogResource {
     @Operation(
             operationId = "logKeys",
             summary = "The public keys of checkpoints and receipts, also the earlier ones")
-    @APIResponse(
-            responseCode = "200",
-            description = "The keys",
-            content = @Content(schema = @Schema(implementation = LogKeys.class)))
+    @APIResponseSchema(value = LogKeys.class, responseDescription = "The keys")
     public Response keys() {
         Map<Boolean, List<PublishedKey>> ofReceipts =
                 log.keys().stream()
@@ -132,7 +131,7 @@ public class LogResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_OCTET_STREAM,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @APIResponse(responseCode = "404", description = "not-found: the log has no such tile")
+    @Problems("not-found: the log has no such tile")
     public Response tile(
             @PathParam("level") @Parameter(description = "0 to 7, or `entries`") String level,
             @PathParam("index")
@@ -167,7 +166,7 @@ public class LogResource {
                     @Content(
                             mediaType = MediaType.TEXT_PLAIN,
                             schema = @Schema(type = SchemaType.STRING)))
-    @APIResponse(responseCode = "404", description = "not-found: it is not in the log, or not yet")
+    @Problems("not-found: it is not in the log, or not yet")
     public Response proof(
             @PathParam("id") @Parameter(description = "The proposalId of the receipt")
                     UUID proposalId,

@@ -4,6 +4,7 @@ import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.news.preference.Preferences;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -19,9 +20,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.EnumSet;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "notifications")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "404", description = "not-found")
+@Problems("not-found")
 public class SubscriptionResource {
     private final UnsubscribeLinks links;
     private final UnsubscribedAddresses addresses;
@@ -43,7 +43,7 @@ public class SubscriptionResource {
         this.preferences = preferences;
     }
 
-    /** What a mail was about. */
+    /** The subscription behind the link of a mail. */
     @Schema(name = "Subscription")
     public record SubscriptionView(
             @Schema(description = "Null if the mail had news of several kinds")
@@ -62,10 +62,7 @@ public class SubscriptionResource {
             operationId = "subscription",
             summary = "Shows what an unsubscribe link is about",
             description = "This changes nothing.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The subscription",
-            content = @Content(schema = @Schema(implementation = SubscriptionView.class)))
+    @APIResponseSchema(value = SubscriptionView.class, responseDescription = "The subscription")
     public Response show(@PathParam("token") String token) {
         return links.read(token)
                 .map(SubscriptionResource::ok)
@@ -78,10 +75,7 @@ public class SubscriptionResource {
             operationId = "unsubscribe",
             summary = "Ends mails of one kind, or all notification mails",
             description = "Needs no sign-in. Can be repeated.")
-    @APIResponse(
-            responseCode = "200",
-            description = "Ended",
-            content = @Content(schema = @Schema(implementation = SubscriptionView.class)))
+    @APIResponseSchema(value = SubscriptionView.class, responseDescription = "Ended")
     public Response unsubscribe(
             @PathParam("token") String token, @NotNull @Valid UnsubscribeRequest request) {
         Subscription subscription = links.read(token).orElse(null);

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.quarkus.security.Authenticated;
@@ -68,10 +69,8 @@ public class PreferencesResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = PreferencesView.class)))
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: they have changed since they were read")
-    @APIResponse(responseCode = "428", description = "precondition-required: send If-Match")
+    @Problems("precondition-failed: they have changed since they were read")
+    @Problems("precondition-required: send If-Match")
     public Response set(
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             @NotNull @Valid PreferencesRequest request) {

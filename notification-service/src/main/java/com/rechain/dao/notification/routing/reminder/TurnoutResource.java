@@ -8,6 +8,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import io.quarkus.security.Authenticated;
@@ -38,11 +39,9 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "turnout")
 @Authenticated
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden: only admins and owners may")
-@APIResponse(
-        responseCode = "404",
-        description = "not-found: no such published proposal, or you may not see it")
-@APIResponse(responseCode = "503", description = "membership-unknown, unavailable")
+@Problems("forbidden: only admins and owners may")
+@Problems("not-found: no such published proposal, or you may not see it")
+@Problems({"membership-unknown", "unavailable"})
 public class TurnoutResource {
     private final TurnoutReads reads;
     private final Reminders reminders;
@@ -70,7 +69,7 @@ public class TurnoutResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = TurnoutView.class)))
-    @APIResponse(responseCode = "409", description = "state-conflict: voting has not begun")
+    @Problems("state-conflict: voting has not begun")
     public Response turnout(@PathParam("id") UUID proposalId) {
         return asAdmin(proposalId, proposal -> found(reads.turnout(proposal)));
     }
@@ -89,7 +88,7 @@ public class TurnoutResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = MissingVoterPage.class)))
-    @APIResponse(responseCode = "409", description = "state-conflict: voting has not begun")
+    @Problems("state-conflict: voting has not begun")
     public Response missing(
             @PathParam("id") UUID proposalId,
             @QueryParam("limit")
@@ -122,10 +121,8 @@ public class TurnoutResource {
             description =
                     "For admins and owners, at the earliest four hours after the last reminder. People are told as they have chosen for VOTE_ENDS_SOON.")
     @APIResponse(responseCode = "202", description = "They will be reminded at once")
-    @APIResponse(responseCode = "409", description = "state-conflict: voting is not open")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: the last reminder was less than four hours ago")
+    @Problems("state-conflict: voting is not open")
+    @Problems("too-many-requests: the last reminder was less than four hours ago")
     public Response remind(@PathParam("id") UUID proposalId) {
         return asAdmin(
                 proposalId,

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -33,9 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "webhooks")
 @Authenticated
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden")
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"forbidden", "not-found", "membership-unknown"})
 public class DeliveryResource {
     private final Deliveries deliveries;
     private final Webhooks webhooks;

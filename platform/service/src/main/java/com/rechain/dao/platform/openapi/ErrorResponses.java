@@ -1,128 +1,125 @@
 package com.rechain.dao.platform.openapi;
 
+import com.rechain.dao.platform.openapi.DeclaredProblems.Declared;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemType;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.OASFactory;
-import org.eclipse.microprofile.openapi.models.OpenAPI;
+import org.eclipse.microprofile.openapi.models.Components;
 import org.eclipse.microprofile.openapi.models.Operation;
-import org.eclipse.microprofile.openapi.models.PathItem;
 import org.eclipse.microprofile.openapi.models.examples.Example;
-import org.eclipse.microprofile.openapi.models.media.Content;
 import org.eclipse.microprofile.openapi.models.media.MediaType;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
+import org.jboss.jandex.IndexView;
 
 /**
- * Describes errors in the OpenAPI document. The description of a response lists error codes, and
- * each of them gets an example. Errors that any request of its kind can cause are added to the
- * operations.
+ * Describes errors in the OpenAPI document: the {@link Problems} of each operation, and the errors
+ * that any request of its kind can cause. Each code gets an example.
  */
 final class ErrorResponses {
     private static final String PROBLEM = "Problem";
-    private static final String PUBLIC_API = "/api/";
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
-    private static final Set<String> QUARKUS_DEFAULTS = Set.of("Bad Request", "Not Authorized");
-    private static final Pattern WORD = Pattern.compile("[a-z]+(-[a-z]+)*");
+
+    /** The errors that Quarkus adds to operations, by its descriptions. */
+    private static final Map<String, ProblemType> QUARKUS_DEFAULTS =
+            Map.of(
+                    "Bad Request", PlatformProblem.MALFORMED_REQUEST,
+                    "Not Authorized", PlatformProblem.UNAUTHENTICATED,
+                    "Not Allowed", PlatformProblem.FORBIDDEN);
 
     private final Map<String, ProblemType> types = new TreeMap<>();
+    private final DeclaredProblems declared;
+    private final SharedComponents shared;
 
-    ErrorResponses(List<ProblemType> own) {
+    ErrorResponses(IndexView classes, List<ProblemType> own, SharedComponents shared) {
         Arrays.stream(PlatformProblem.values()).forEach(type -> types.put(type.code(), type));
         own.forEach(type -> types.put(type.code(), type));
+        this.declared = new DeclaredProblems(classes, types);
+        this.shared = shared;
     }
 
-    void describe(OpenAPI api) {
-        api.getComponents().addSchema(PROBLEM, problem());
-        if (api.getPaths() == null) {
-            return;
-        }
-        for (Map.Entry<String, PathItem> path : api.getPaths().getPathItems().entrySet()) {
-            PathItem item = path.getValue();
-            for (Operation operation : item.getOperations().values()) {
-                // Public routes refuse parameters that they do not know.
-                boolean readsParameters =
-                        path.getKey().startsWith(PUBLIC_API)
-                                || operation.getParameters() != null
-                                || item.getParameters() != null;
-                describe(operation, readsParameters);
-            }
-        }
+    void addSchema(Components components) {
+        components.addSchema(PROBLEM, problem());
     }
 
-    private void describe(Operation operation, boolean readsParameters) {
-        APIResponses answers = operation.getResponses();
+    void describe(String path, Operation operation) {
+        Map<Integer, List<Declared>> problems = declared.of(operation.getOperationId());
+        for (ProblemType type : common(path, operation)) {
+            problems.putIfAbsent(type.status(), List.of(new Declared(type, type.code())));
+        }
+        Map<String, APIResponse> sorted = new TreeMap<>(operation.getResponses().getAPIResponses());
+        problems.forEach((status, named) -> sorted.put(status.toString(), response(named)));
+        sorted.putIfAbsent(
+                APIResponses.DEFAULT,
+                shared.share("other-error", whole("Any other error", List.of())));
+        sorted.keySet().forEach(operation.getResponses()::removeAPIResponse);
+        sorted.forEach(operation.getResponses()::addAPIResponse);
+    }
+
+    private static List<ProblemType> common(String path, Operation operation) {
+        List<ProblemType> common = addedByQuarkus(operation);
         boolean hasBody = operation.getRequestBody() != null;
-        if (readsParameters || hasBody) {
-            add(answers, PlatformProblem.MALFORMED_REQUEST);
+        // Public routes refuse parameters that they do not know.
+        if (hasBody || path.startsWith("/api/") || operation.getParameters() != null) {
+            common.add(PlatformProblem.MALFORMED_REQUEST);
         }
         if (hasBody) {
-            add(answers, PlatformProblem.PAYLOAD_TOO_LARGE);
-            add(answers, PlatformProblem.UNSUPPORTED_MEDIA_TYPE);
+            common.add(PlatformProblem.PAYLOAD_TOO_LARGE);
+            common.add(PlatformProblem.UNSUPPORTED_MEDIA_TYPE);
         }
         if (operation.getSecurity() != null && !operation.getSecurity().isEmpty()) {
-            add(answers, PlatformProblem.UNAUTHENTICATED);
+            common.add(PlatformProblem.UNAUTHENTICATED);
         }
-        for (Map.Entry<String, APIResponse> answer : answers.getAPIResponses().entrySet()) {
-            if (answer.getKey().matches("[45]\\d\\d")) {
-                describe(Integer.parseInt(answer.getKey()), answer.getValue());
+        return common;
+    }
+
+    private static List<ProblemType> addedByQuarkus(Operation operation) {
+        List<ProblemType> added = new ArrayList<>();
+        for (var response : operation.getResponses().getAPIResponses().entrySet()) {
+            ProblemType type =
+                    QUARKUS_DEFAULTS.get(String.valueOf(response.getValue().getDescription()));
+            if (type != null) {
+                added.add(type);
+            } else if (response.getKey().matches("[45].*")) {
+                throw new IllegalArgumentException(
+                        "%s: describe the response %s with @Problems"
+                                .formatted(operation.getOperationId(), response.getKey()));
             }
         }
-        if (answers.getDefaultValue() == null) {
-            answers.setDefaultValue(
-                    OASFactory.createAPIResponse()
-                            .description("Any other error")
-                            .content(content(List.of())));
-        }
-        // In the order of their statuses, whether a class or a method declares them.
-        new TreeMap<>(answers.getAPIResponses())
-                .forEach((status, answer) -> {
-                    answers.removeAPIResponse(status);
-                    answers.addAPIResponse(status, answer);
-                });
+        return added;
     }
 
-    private static void add(APIResponses answers, PlatformProblem type) {
-        String status = Integer.toString(type.status());
-        APIResponse present = answers.getAPIResponse(status);
-        if (present == null
-                || QUARKUS_DEFAULTS.contains(String.valueOf(present.getDescription()))) {
-            answers.addAPIResponse(status, OASFactory.createAPIResponse().description(type.code()));
+    /** A response with one code is shared, and its explanation stands beside the reference. */
+    private APIResponse response(List<Declared> named) {
+        String description = named.stream().map(Declared::text).collect(Collectors.joining("; "));
+        if (named.size() > 1) {
+            return whole(description, named);
         }
+        String code = named.getFirst().type().code();
+        APIResponse reference = shared.share(code, whole(code, named));
+        return description.equals(code) ? reference : reference.description(description);
     }
 
-    private void describe(int status, APIResponse answer) {
-        if (status == 403 && "Not Allowed".equals(answer.getDescription())) {
-            answer.setDescription(PlatformProblem.FORBIDDEN.code());
-        }
-        List<ProblemType> named =
-                WORD.matcher(String.valueOf(answer.getDescription()))
-                        .results()
-                        .map(MatchResult::group)
-                        .distinct()
-                        .filter(types::containsKey)
-                        .map(types::get)
-                        .filter(type -> type.status() == status)
-                        .toList();
-        answer.setContent(content(named));
-    }
-
-    private static Content content(List<ProblemType> named) {
+    private APIResponse whole(String description, List<Declared> named) {
         MediaType media =
-                OASFactory.createMediaType()
-                        .schema(OASFactory.createSchema().ref("#/components/schemas/" + PROBLEM));
-        named.forEach(type -> media.addExample(type.code(), example(type)));
-        return OASFactory.createContent().addMediaType(Problem.MEDIA_TYPE, media);
+                OASFactory.createMediaType().schema(OASFactory.createSchema().ref(PROBLEM));
+        for (Declared problem : named) {
+            String code = problem.type().code();
+            media.addExample(code, shared.share(code, example(problem.type())));
+        }
+        return OASFactory.createAPIResponse()
+                .description(description)
+                .content(OASFactory.createContent().addMediaType(Problem.MEDIA_TYPE, media));
     }
 
     private static Example example(ProblemType type) {

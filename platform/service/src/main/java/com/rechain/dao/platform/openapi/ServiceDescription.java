@@ -2,13 +2,17 @@ package com.rechain.dao.platform.openapi;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.ProblemType;
+import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
+import org.eclipse.microprofile.openapi.models.Operation;
+import org.eclipse.microprofile.openapi.models.Paths;
 import org.jboss.jandex.IndexView;
 
 /** Completes the OpenAPI document of a service with what all services have in common. */
 public final class ServiceDescription {
+    private final SharedComponents shared = new SharedComponents();
     private final FieldPresence presence;
     private final ErrorResponses errors;
 
@@ -18,7 +22,7 @@ public final class ServiceDescription {
      */
     public ServiceDescription(IndexView classes, ProblemType... own) {
         presence = new FieldPresence(classes);
-        errors = new ErrorResponses(List.of(own));
+        errors = new ErrorResponses(classes, List.of(own), shared);
     }
 
     public void complete(OpenAPI api) {
@@ -30,6 +34,21 @@ public final class ServiceDescription {
             api.getComponents().removeSchema(SpaceRole.SCHEMA);
         }
         presence.describe(api);
-        errors.describe(api);
+        errors.addSchema(api.getComponents());
+        if (api.getPaths() != null) {
+            describeOperations(api.getPaths());
+        }
+        shared.addTo(api.getComponents());
+    }
+
+    private void describeOperations(Paths paths) {
+        List<Operation> operations = new ArrayList<>();
+        for (var path : paths.getPathItems().entrySet()) {
+            for (Operation operation : path.getValue().getOperations().values()) {
+                errors.describe(path.getKey(), operation);
+                operations.add(operation);
+            }
+        }
+        shared.shareParameters(operations);
     }
 }

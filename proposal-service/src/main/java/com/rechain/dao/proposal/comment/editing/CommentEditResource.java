@@ -4,6 +4,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.comment.CommentResponses;
@@ -41,8 +42,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/proposals/{id}/comments")
 @Tag(name = "comments")
 @RunOnVirtualThread
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"not-found", "membership-unknown"})
 public class CommentEditResource {
     private final CommentEditService comments;
     private final ProposalAccess access;
@@ -80,17 +80,12 @@ public class CommentEditResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = CommentView.class)))
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: not its author, or not a member; muted, with mutedUntil")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict: it is hidden or taken down; discussion-closed; space-closed")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: it has changed since it was read")
-    @APIResponse(responseCode = "428", description = "precondition-required: If-Match is missing")
+    @Problems("forbidden: not its author, or not a member")
+    @Problems("muted, with mutedUntil")
+    @Problems("state-conflict: it is hidden or taken down")
+    @Problems({"discussion-closed", "space-closed"})
+    @Problems("precondition-failed: it has changed since it was read")
+    @Problems("precondition-required: If-Match is missing")
     public Response edit(
             @PathParam("id") UUID id,
             @PathParam("commentId") UUID commentId,
@@ -139,7 +134,7 @@ public class CommentEditResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = HistoryView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: only moderators can read it")
+    @Problems("forbidden: only moderators can read it")
     public Response revisions(@PathParam("id") UUID id, @PathParam("commentId") UUID commentId) {
         Optional<UUID> reader = caller.userId();
         return AccessResponses.whenVisible(

@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.comment.moderation;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @RunOnVirtualThread
 @Consumes(MediaType.APPLICATION_JSON)
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"not-found", "membership-unknown"})
 public class CommentModerationResource {
     private final Reports reports;
     private final ModerationService moderation;
@@ -65,7 +65,7 @@ public class CommentModerationResource {
             summary = "Reports a comment to the moderators of the space",
             description = "For members, once for each comment. Moderators see who reported it.")
     @APIResponse(responseCode = "204", description = "The moderators can see the report")
-    @APIResponse(responseCode = "403", description = "forbidden: not a member of the space")
+    @Problems("forbidden: not a member of the space")
     public Response report(
             @PathParam("id") UUID id,
             @PathParam("commentId") UUID commentId,
@@ -94,7 +94,7 @@ public class CommentModerationResource {
             description =
                     "For moderators. The comment stays in the list without its text, which its author and moderators can still read.")
     @APIResponse(responseCode = "204", description = "The comment is hidden")
-    @APIResponse(responseCode = "403", description = "forbidden: not a moderator of the space")
+    @Problems("forbidden: not a moderator of the space")
     public Response hide(
             @PathParam("id") UUID id,
             @PathParam("commentId") UUID commentId,
@@ -109,7 +109,7 @@ public class CommentModerationResource {
             summary = "Shows a hidden comment again",
             description = "For moderators.")
     @APIResponse(responseCode = "204", description = "The comment is shown")
-    @APIResponse(responseCode = "403", description = "forbidden: not a moderator of the space")
+    @Problems("forbidden: not a moderator of the space")
     public Response show(
             @PathParam("id") UUID id,
             @PathParam("commentId") UUID commentId,
@@ -124,7 +124,7 @@ public class CommentModerationResource {
             summary = "Settles the reports of a comment and leaves it as it is",
             description = "For moderators.")
     @APIResponse(responseCode = "204", description = "The comment has no open reports")
-    @APIResponse(responseCode = "403", description = "forbidden: not a moderator of the space")
+    @Problems("forbidden: not a moderator of the space")
     public Response dismissReports(
             @PathParam("id") UUID id,
             @PathParam("commentId") UUID commentId,

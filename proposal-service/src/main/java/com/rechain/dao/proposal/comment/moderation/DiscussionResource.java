@@ -4,6 +4,7 @@ import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.proposal.comment.CommentReads;
@@ -36,8 +37,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/proposals/{id}/discussion")
 @Tag(name = "comments")
 @RunOnVirtualThread
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"not-found", "membership-unknown"})
 public class DiscussionResource {
     private final Discussions discussions;
     private final ModeratorCheck moderators;
@@ -88,7 +88,7 @@ public class DiscussionResource {
             summary = "Closes the discussion, with a public reason",
             description = "For moderators. Comments stay readable, but cannot be added or edited.")
     @APIResponse(responseCode = "204", description = "The discussion is closed")
-    @APIResponse(responseCode = "403", description = "forbidden: not a moderator of the space")
+    @Problems("forbidden: not a moderator of the space")
     public Response close(@PathParam("id") UUID id, @Nullable ReasonRequest request) {
         return moderate(id, request, discussions::close);
     }
@@ -102,7 +102,7 @@ public class DiscussionResource {
             summary = "Opens a closed discussion again, with a public reason",
             description = "For moderators.")
     @APIResponse(responseCode = "204", description = "The discussion is open")
-    @APIResponse(responseCode = "403", description = "forbidden: not a moderator of the space")
+    @Problems("forbidden: not a moderator of the space")
     public Response open(@PathParam("id") UUID id, @Nullable ReasonRequest request) {
         return moderate(id, request, discussions::open);
     }

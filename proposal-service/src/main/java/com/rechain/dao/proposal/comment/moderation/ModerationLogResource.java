@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.comment.moderation;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.comment.discussion.ModerationEntry;
@@ -57,8 +58,8 @@ public class ModerationLogResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = EntryPage.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no such space")
-    @APIResponse(responseCode = "503", description = "membership-unknown")
+    @Problems("not-found: no such space")
+    @Problems("membership-unknown")
     public Response log(
             @QueryParam("spaceId") @Nullable UUID spaceId,
             @QueryParam("limit") @Nullable String limit,

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.proposal.ProposalProblem;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "comments")
 @Authenticated
 @RunOnVirtualThread
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems("membership-unknown")
 public class MutedMemberResource {
     private final MutedMembers members;
     private final ModeratorCheck moderators;
@@ -76,8 +77,8 @@ public class MutedMemberResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = MutedMemberPage.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: not a moderator of the space")
-    @APIResponse(responseCode = "404", description = "not-found: no such space")
+    @Problems("forbidden: not a moderator of the space")
+    @Problems("not-found: no such space")
     public Response list(
             @QueryParam("spaceId") @Nullable UUID spaceId,
             @QueryParam("limit") @Nullable String limit,
@@ -104,11 +105,8 @@ public class MutedMemberResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = MutedMemberView.class)))
-    @APIResponse(
-            responseCode = "403",
-            description =
-                    "forbidden: not a moderator of the space, or the member has no lower role")
-    @APIResponse(responseCode = "404", description = "not-found: no such space or member")
+    @Problems("forbidden: not a moderator of the space, or the member has no lower role")
+    @Problems("not-found: no such space or member")
     public Response mute(
             @PathParam("userId") UUID userId,
             @QueryParam("spaceId") @Nullable UUID spaceId,
@@ -133,8 +131,8 @@ public class MutedMemberResource {
             summary = "Lets a muted member comment again",
             description = "For moderators.")
     @APIResponse(responseCode = "204", description = "The member may comment")
-    @APIResponse(responseCode = "403", description = "forbidden: not a moderator of the space")
-    @APIResponse(responseCode = "404", description = "not-found: no such space")
+    @Problems("forbidden: not a moderator of the space")
+    @Problems("not-found: no such space")
     public Response unmute(
             @PathParam("userId") UUID userId, @QueryParam("spaceId") @Nullable UUID spaceId) {
         UUID moderatorId = caller.require().userId();

@@ -1,6 +1,7 @@
 package com.rechain.dao.proposal.comment.moderation;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.proposal.proposal.api.PageParameters;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -52,9 +53,9 @@ public class ReportResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ReportPage.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: not a moderator of the space")
-    @APIResponse(responseCode = "404", description = "not-found: no such space")
-    @APIResponse(responseCode = "503", description = "membership-unknown")
+    @Problems("forbidden: not a moderator of the space")
+    @Problems("not-found: no such space")
+    @Problems("membership-unknown")
     public Response open(
             @QueryParam("spaceId") @Nullable UUID spaceId,
             @QueryParam("limit") @Nullable String limit,

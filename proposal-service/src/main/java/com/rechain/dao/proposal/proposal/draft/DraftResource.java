@@ -6,6 +6,7 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "proposals")
 @Authenticated
 @RunOnVirtualThread
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems("membership-unknown")
 public class DraftResource {
     private static final String MERGE_PATCH = "application/merge-patch+json";
 
@@ -89,15 +90,10 @@ public class DraftResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ProposalView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: errors lists every broken rule")
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: not a member, or not in a role that may propose")
-    @APIResponse(responseCode = "404", description = "not-found: no such space")
-    @APIResponse(responseCode = "409", description = "space-closed")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
+    @Problems("malformed-request: errors lists every broken rule")
+    @Problems("forbidden: not a member, or not in a role that may propose")
+    @Problems("not-found: no such space")
+    @Problems({"space-closed", "idempotency-key-reused"})
     public Response create(
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @Nullable DraftRequest request) {
@@ -141,16 +137,12 @@ public class DraftResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ProposalView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: errors lists every broken rule")
-    @APIResponse(responseCode = "403", description = "forbidden: not its author")
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(responseCode = "409", description = "state-conflict: it is published")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: it has changed since it was read")
-    @APIResponse(responseCode = "428", description = "precondition-required: If-Match is missing")
+    @Problems("malformed-request: errors lists every broken rule")
+    @Problems("forbidden: not its author")
+    @Problems("not-found")
+    @Problems("state-conflict: it is published")
+    @Problems("precondition-failed: it has changed since it was read")
+    @Problems("precondition-required: If-Match is missing")
     public Response edit(
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
@@ -182,14 +174,10 @@ public class DraftResource {
     @Path("/{id}")
     @Operation(operationId = "discardDraft", summary = "Deletes a draft with all its versions")
     @APIResponse(responseCode = "204", description = "The draft was deleted")
-    @APIResponse(responseCode = "403", description = "forbidden: not its author")
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(
-            responseCode = "409",
-            description = "state-conflict: it is published; cancel it instead")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: it has changed since it was read")
+    @Problems("forbidden: not its author")
+    @Problems("not-found")
+    @Problems("state-conflict: it is published; cancel it instead")
+    @Problems("precondition-failed: it has changed since it was read")
     public Response discard(
             @PathParam("id") UUID id, @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch) {
         UUID userId = caller.require().userId();

@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.proposal.execution;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.proposal.ProposalProblem;
@@ -36,8 +37,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/proposals/{id}")
 @Tag(name = "proposals")
 @RunOnVirtualThread
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"not-found", "membership-unknown"})
 public class ExecutionResource {
     private final ManualExecution executions;
     private final ProposalAccess access;
@@ -88,12 +88,10 @@ public class ExecutionResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ExecutionView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict, with eta if it is too early, or with predecessorId if the actions wait for that proposal;"
-                            + " execution-under-way: an action is being carried out")
+    @Problems("forbidden")
+    @Problems(
+            "state-conflict, with eta if it is too early, or with predecessorId if the actions wait for that proposal")
+    @Problems("execution-under-way: an action is being carried out")
     public Response execute(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
         return AccessResponses.whenVisible(
@@ -117,10 +115,7 @@ public class ExecutionResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ExecutionView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden")
-    @APIResponse(
-            responseCode = "409",
-            description = "state-conflict; execution-under-way; action-not-open")
+    @Problems({"forbidden", "state-conflict", "execution-under-way", "action-not-open"})
     public Response done(
             @PathParam("id") UUID id,
             @PathParam("position") int position,

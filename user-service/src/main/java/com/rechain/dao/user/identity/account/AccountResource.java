@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.account;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.CloseOutcome.Blocked;
@@ -29,9 +30,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +58,8 @@ public class AccountResource {
             operationId = "getMyProfile",
             summary = "My profile",
             description = "The ETag names its version. Send it as If-Match to change the profile.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = AccountView.class)))
-    @APIResponse(responseCode = "404", description = "not-found: the account was closed")
+    @APIResponseSchema(AccountView.class)
+    @Problems("not-found: the account was closed")
     public Response me() {
         return reads.own(caller.require().userId())
                 .map(AccountResource::ok)
@@ -72,14 +70,10 @@ public class AccountResource {
     @Path("/me")
     @Authenticated
     @Operation(operationId = "editMyProfile", summary = "Change my profile")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = AccountView.class)))
-    @APIResponse(responseCode = "404", description = "not-found: the account was closed")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: the profile has changed since it was read")
-    @APIResponse(responseCode = "428", description = "precondition-required: send If-Match")
+    @APIResponseSchema(AccountView.class)
+    @Problems("not-found: the account was closed")
+    @Problems("precondition-failed: the profile has changed since it was read")
+    @Problems("precondition-required: send If-Match")
     public Response update(
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             @NotNull @Valid ProfileChange change) {
@@ -104,8 +98,8 @@ public class AccountResource {
                     "This cannot be undone. Handle, name and address are replaced, all sessions end, and the weight in"
                             + " every space becomes 0 from now on. Ballots that were cast before still count.")
     @APIResponse(responseCode = "204", description = "Closed")
-    @APIResponse(responseCode = "404", description = "not-found: the account was closed before")
-    @APIResponse(responseCode = "409", description = "last-owner: hand over your spaces first")
+    @Problems("not-found: the account was closed before")
+    @Problems("last-owner: hand over your spaces first")
     public Response close() {
         return switch (accounts.close(caller.require().userId())) {
             case Closed() -> Response.noContent().build();
@@ -117,10 +111,8 @@ public class AccountResource {
     @GET
     @Path("/{id}")
     @Operation(operationId = "getUser", summary = "The public profile of a user")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = PublicAccountView.class)))
-    @APIResponse(responseCode = "404", description = "not-found")
+    @APIResponseSchema(PublicAccountView.class)
+    @Problems("not-found")
     public Response user(@PathParam("id") UUID id) {
         return reads.visible(id)
                 .map(account -> Response.ok(account).build())

@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.address;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.address.ConfirmationOutcome.NothingToConfirm;
 import com.rechain.dao.user.identity.address.ConfirmationOutcome.Requested;
@@ -44,12 +45,8 @@ public class AddressConfirmationResource {
             description =
                     "A new account gets the first mail by itself. The link in the last mail is the one that works.")
     @APIResponse(responseCode = "202", description = "The mail will be sent")
-    @APIResponse(
-            responseCode = "409",
-            description = "state-conflict: the address is confirmed, or you have none")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: the address has got too many mails lately")
+    @Problems("state-conflict: the address is confirmed, or you have none")
+    @Problems("too-many-requests: the address has got too many mails lately")
     public Response request(@Context HttpServerRequest http) {
         return switch (confirmations.requestAgain(caller.require().userId(), Client.of(http))) {
             case Requested() -> Response.accepted().build();

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.login;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
@@ -36,7 +37,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.ExampleObject;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -81,20 +82,11 @@ public class LoginResource {
                                                 "The account that the example of registering creates",
                                         value = ExampleAccounts.NEW_SIGN_IN)
                             }))
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SignedInView.class)))
-    @APIResponse(
-            responseCode = "401",
-            description =
-                    "invalid-credentials: unknown address or wrong password. second-factor-required: the password"
-                            + " is right, but not enough")
-    @APIResponse(
-            responseCode = "403",
-            description = "account-suspended, with the reason. Only told after the right password")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many failures, or overload")
+    @APIResponseSchema(SignedInView.class)
+    @Problems("invalid-credentials: unknown address or wrong password")
+    @Problems("second-factor-required: the password is right, but not enough")
+    @Problems("account-suspended, with the reason. Only told after the right password")
+    @Problems("too-many-requests: too many failures, or overload")
     public Response login(
             @NotNull @Valid LoginRequest request,
             @Context HttpHeaders headers,

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.oidc;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.login.cookie.KnownDevices;
@@ -30,9 +31,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Signs people in with an OpenID Connect provider over HTTP. */
@@ -83,11 +83,9 @@ public class OidcResource {
                     "The response has the address where you sign in, and a cookie that ties it to your browser for ten"
                             + " minutes. The provider then sends you back to /sign-in/callback with a code and a state."
                             + " Finish with them and the cookie.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = BegunSignInView.class)))
-    @APIResponse(responseCode = "404", description = "not-found: there is no provider")
-    @APIResponse(responseCode = "503", description = "unavailable: the provider does not answer")
+    @APIResponseSchema(BegunSignInView.class)
+    @Problems("not-found: there is no provider")
+    @Problems("unavailable: the provider does not answer")
     public Response begin() {
         return switch (proofs.begin()) {
             case Begun(SignInAttempt attempt, String address) ->
@@ -108,22 +106,13 @@ public class OidcResource {
                     "The response is that of /auth/login. The first sign-in creates an account, unless an account has"
                             + " confirmed the address that the provider names. In that case, sign in to it, and add the"
                             + " identity at /users/me/identities.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SignedInView.class)))
-    @APIResponse(
-            responseCode = "401",
-            description = "identity-not-proved: the provider refuses the code")
-    @APIResponse(responseCode = "403", description = "account-suspended")
-    @APIResponse(responseCode = "404", description = "not-found: there is no provider")
-    @APIResponse(
-            responseCode = "409",
-            description = "email-taken: an account has confirmed your address")
-    @APIResponse(
-            responseCode = "410",
-            description =
-                    "sign-in-closed: it was finished, has expired or began in another browser")
-    @APIResponse(responseCode = "503", description = "unavailable: the provider does not answer")
+    @APIResponseSchema(SignedInView.class)
+    @Problems("identity-not-proved: the provider refuses the code")
+    @Problems("account-suspended")
+    @Problems("not-found: there is no provider")
+    @Problems("email-taken: an account has confirmed your address")
+    @Problems("sign-in-closed: it was finished, has expired or began in another browser")
+    @Problems("unavailable: the provider does not answer")
     public Response finish(
             @NotNull @Valid FinishSignInRequest request,
             @Context HttpHeaders headers,

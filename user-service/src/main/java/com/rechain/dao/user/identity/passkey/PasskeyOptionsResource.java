@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.passkey;
 
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.passkey.browser.CreationOptions;
 import com.rechain.dao.user.identity.passkey.verification.RelyingParty;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
@@ -14,9 +15,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Tells the caller's browser over HTTP how to create a passkey. */
@@ -43,11 +42,8 @@ public class PasskeyOptionsResource {
             description =
                     "Pass the response to PublicKeyCredential.parseCreationOptionsFromJSON, and its result to"
                             + " navigator.credentials.create. The challenge works once, for ten minutes.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = CreationOptions.class)))
-    @APIResponse(responseCode = "403", description = "recent-sign-in-required")
-    @APIResponse(responseCode = "409", description = "passkeys-unavailable")
+    @APIResponseSchema(CreationOptions.class)
+    @Problems({"recent-sign-in-required", "passkeys-unavailable"})
     public Response options() {
         Caller me = caller.require();
         return recentSignIn.isGivenBy(me)

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.LastMethod;
@@ -31,9 +32,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Manages the caller's passkeys over HTTP. */
@@ -74,9 +75,7 @@ public class PasskeyResource {
 
     @GET
     @Operation(operationId = "listPasskeys", summary = "My passkeys, newest first")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = PasskeyList.class)))
+    @APIResponseSchema(PasskeyList.class)
     public Response list() {
         return NoStoreResponses.ok(new PasskeyList(passkeys.list(caller.require().userId())));
     }
@@ -89,18 +88,13 @@ public class PasskeyResource {
                     "The credential is what toJSON() of the new PublicKeyCredential gives. I can sign in with the"
                             + " passkey alone. From now on, signing in by password needs a second factor. The response"
                             + " has recovery codes if I have none left. If the request is sent again, it has none.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = NewPasskeyView.class,
             responseCode = "201",
-            description = "The passkey",
-            content = @Content(schema = @Schema(implementation = NewPasskeyView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description =
-                    "malformed-request: also if the passkey was not created for /auth/passkey-options")
-    @APIResponse(
-            responseCode = "409",
-            description = "passkey-taken, too-many-passkeys, passkeys-unavailable")
-    @APIResponse(responseCode = "429", description = "too-many-requests: hashing is overloaded")
+            responseDescription = "The passkey")
+    @Problems("malformed-request: also if the passkey was not created for /auth/passkey-options")
+    @Problems({"passkey-taken", "too-many-passkeys", "passkeys-unavailable"})
+    @Problems("too-many-requests: hashing is overloaded")
     public Response add(@NotNull @Valid AddPasskeyRequest request) {
         return switch (passkeys.add(caller.require().userId(), request)) {
             case AddPasskeyOutcome.Added(NewPasskeyView added) ->
@@ -129,10 +123,8 @@ public class PasskeyResource {
     @PUT
     @Path("/{id}")
     @Operation(operationId = "renamePasskey", summary = "Rename a passkey")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = PasskeyView.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no passkey of mine")
+    @APIResponseSchema(PasskeyView.class)
+    @Problems("not-found: no passkey of mine")
     public Response rename(@PathParam("id") UUID id, @NotNull @Valid RenamePasskeyRequest request) {
         return passkeys.rename(caller.require().userId(), id, request.name())
                 .map(NoStoreResponses::ok)
@@ -143,11 +135,9 @@ public class PasskeyResource {
     @Path("/{id}")
     @Operation(operationId = "removePasskey", summary = "Remove a passkey")
     @APIResponse(responseCode = "204", description = "Removed")
-    @APIResponse(responseCode = "403", description = "recent-sign-in-required")
-    @APIResponse(responseCode = "404", description = "not-found: no passkey of mine")
-    @APIResponse(
-            responseCode = "409",
-            description = "last-sign-in-method: you could not sign in any more")
+    @Problems("recent-sign-in-required")
+    @Problems("not-found: no passkey of mine")
+    @Problems("last-sign-in-method: you could not sign in any more")
     public Response remove(@PathParam("id") UUID id) {
         Caller me = caller.require();
         if (!recentSignIn.isGivenBy(me)) {

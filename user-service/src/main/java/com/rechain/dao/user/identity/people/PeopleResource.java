@@ -16,10 +16,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +45,7 @@ public class PeopleResource {
             summary = "Find people by handle or by ids",
             description =
                     "Send either handle or up to 100 times id. People who are not found are left out of the list.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = People.class)))
+    @APIResponseSchema(People.class)
     public CompletionStage<Response> find(
             @Parameter(description = "The whole handle, in any case", example = "ada")
                     @QueryParam("handle")

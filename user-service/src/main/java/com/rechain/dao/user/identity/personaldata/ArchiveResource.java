@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.personaldata;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
@@ -75,12 +76,10 @@ public class ArchiveResource {
                     @Content(
                             mediaType = ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @APIResponse(responseCode = "403", description = "forbidden: the token of a program")
-    @APIResponse(responseCode = "404", description = "not-found: the account was closed")
-    @APIResponse(responseCode = "429", description = "too-many-requests: wait before the next one")
-    @APIResponse(
-            responseCode = "503",
-            description = "unavailable: a part of my data cannot be read at the moment")
+    @Problems("forbidden: the token of a program")
+    @Problems("not-found: the account was closed")
+    @Problems("too-many-requests: wait before the next one")
+    @Problems("unavailable: a part of my data cannot be read at the moment")
     public Response download(
             @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) @Parameter(hidden = true)
                     @Nullable String acceptLanguage) {

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.programtoken.CreateTokenOutcome.Throttled;
@@ -31,9 +32,8 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -70,15 +70,12 @@ public class ProgramTokenResource {
             description =
                     "The token is shown only in this response. The program exchanges it at /auth/token. If the response"
                             + " is lost, revoke the token and create another.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = NewProgramTokenView.class,
             responseCode = "201",
-            description = "The token, with its secret",
-            content = @Content(schema = @Schema(implementation = NewProgramTokenView.class)))
-    @APIResponse(responseCode = "403", description = "wrong-password")
-    @APIResponse(responseCode = "409", description = "too-many-program-tokens")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many failures, or overload")
+            responseDescription = "The token, with its secret")
+    @Problems({"wrong-password", "too-many-program-tokens"})
+    @Problems("too-many-requests: too many failures, or overload")
     public Response create(
             @NotNull @Valid CreateTokenRequest request, @Context HttpServerRequest http) {
         return switch (tokens.create(caller.require(), request, Client.of(http))) {
@@ -106,7 +103,7 @@ public class ProgramTokenResource {
             summary = "Revoke a token",
             description = "The program loses its access within seconds.")
     @APIResponse(responseCode = "204", description = "Revoked")
-    @APIResponse(responseCode = "404", description = "not-found: no valid token of mine")
+    @Problems("not-found: no valid token of mine")
     public Response revoke(@PathParam("id") UUID id) {
         return tokens.revoke(caller.require().userId(), id)
                 ? Response.noContent().build()

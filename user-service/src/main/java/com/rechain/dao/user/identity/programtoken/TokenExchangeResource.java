@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.programtoken;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -13,9 +14,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Gives programs short-lived access tokens for their own token. */
@@ -53,10 +53,8 @@ public class TokenExchangeResource {
             summary = "Get an access token for a program",
             description =
                     "Send it as Authorization: Bearer. When it has expired, come back for the next one.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = ProgramAccessView.class)))
-    @APIResponse(responseCode = "401", description = "invalid-program-token")
+    @APIResponseSchema(ProgramAccessView.class)
+    @Problems("invalid-program-token")
     public Response exchange(@NotNull @Valid ProgramTokenRequest request) {
         return ProgramSecret.parse(request.token())
                 .flatMap(exchange::accessFor)

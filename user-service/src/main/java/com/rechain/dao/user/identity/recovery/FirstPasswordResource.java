@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.recovery;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.quarkus.security.Authenticated;
@@ -16,9 +17,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Lets people who have signed in without a password choose one, over HTTP. */
@@ -60,9 +61,7 @@ public class FirstPasswordResource {
 
     @GET
     @Operation(operationId = "passwordState", summary = "Whether I have a password")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = PasswordState.class)))
+    @APIResponseSchema(PasswordState.class)
     public Response state() {
         return NoStoreResponses.ok(new PasswordState(passwords.exists(caller.require().userId())));
     }
@@ -73,12 +72,9 @@ public class FirstPasswordResource {
             summary = "Choose my first password",
             description = "Needs a sign-in in the last ten minutes.")
     @APIResponse(responseCode = "204", description = "Saved")
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: the password cannot be used")
-    @APIResponse(responseCode = "403", description = "recent-sign-in-required")
-    @APIResponse(responseCode = "409", description = "password-exists")
-    @APIResponse(responseCode = "429", description = "too-many-requests: hashing is overloaded")
+    @Problems("malformed-request: the password cannot be used")
+    @Problems({"recent-sign-in-required", "password-exists"})
+    @Problems("too-many-requests: hashing is overloaded")
     public Response choose(@NotNull @Valid FirstPasswordRequest request) {
         Caller me = caller.require();
         if (!recent.isGivenBy(me)) {

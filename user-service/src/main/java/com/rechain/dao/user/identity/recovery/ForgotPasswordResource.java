@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.recovery;
 
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
@@ -37,9 +38,7 @@ public class ForgotPasswordResource {
                     "The response is the same whether the address has an account or not. Only an account that has"
                             + " confirmed the address gets a mail. If yours has not, register again with the address.")
     @APIResponse(responseCode = "202", description = "Accepted")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many mails were asked for")
+    @Problems("too-many-requests: too many mails were asked for")
     public Response request(
             @NotNull @Valid ForgotPasswordRequest request, @Context HttpServerRequest http) {
         EmailAddress who = EmailAddress.parse(request.email()).orElseThrow();

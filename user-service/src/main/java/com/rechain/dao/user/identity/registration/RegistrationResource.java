@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.registration;
 
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.identity.account.NewAccount;
@@ -30,9 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -76,13 +75,12 @@ public class RegistrationResource {
                     "Safe to repeat with the same Idempotency-Key. You get a mail with a link that confirms your"
                             + " address. If another account holds the address without having confirmed it, you get"
                             + " the address by confirming it; until then, sign in by your handle.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = AccountView.class,
             responseCode = "201",
-            description = "The account",
-            content = @Content(schema = @Schema(implementation = AccountView.class)))
-    @APIResponse(responseCode = "409", description = "email-taken, handle-taken")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
-    @APIResponse(responseCode = "429", description = "too-many-requests: hashing is overloaded")
+            responseDescription = "The account")
+    @Problems({"email-taken", "handle-taken", "idempotency-key-reused"})
+    @Problems("too-many-requests: hashing is overloaded")
     public Response register(
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @NotNull @Valid RegisterRequest request) {

@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.secondfactor;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -15,9 +16,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Shows the caller's second factors over HTTP, and replaces the recovery codes. */
@@ -43,9 +42,7 @@ public class FactorResource {
             summary = "My second factors",
             description =
                     "With a passkey or an authenticator app, signing in by password needs a second factor.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = Factors.class)))
+    @APIResponseSchema(Factors.class)
     public Response show() {
         return NoStoreResponses.ok(factors.of(caller.require().userId()));
     }
@@ -58,12 +55,9 @@ public class FactorResource {
             description =
                     "Ten codes, each of which works once in place of a passkey or an authenticator app. They are shown"
                             + " only in this response. The old ones stop working.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = RecoveryCodesView.class)))
-    @APIResponse(responseCode = "403", description = "recent-sign-in-required")
-    @APIResponse(responseCode = "409", description = "no-second-factor")
-    @APIResponse(responseCode = "429", description = "too-many-requests: hashing is overloaded")
+    @APIResponseSchema(RecoveryCodesView.class)
+    @Problems({"recent-sign-in-required", "no-second-factor"})
+    @Problems("too-many-requests: hashing is overloaded")
     public Response replaceCodes() {
         Caller me = caller.require();
         if (!recentSignIn.isGivenBy(me)) {

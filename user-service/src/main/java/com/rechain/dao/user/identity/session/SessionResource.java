@@ -5,6 +5,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -51,7 +52,7 @@ public class SessionResource {
     @Path("/{id}")
     @Operation(operationId = "endSession", summary = "End one of my sessions")
     @APIResponse(responseCode = "204", description = "Ended")
-    @APIResponse(responseCode = "404", description = "not-found: no open session of mine")
+    @Problems("not-found: no open session of mine")
     public Response end(@PathParam("id") UUID id) {
         return sessions.end(caller.require().userId(), id, EndReason.REVOKED_BY_HOLDER)
                 ? Response.noContent().build()

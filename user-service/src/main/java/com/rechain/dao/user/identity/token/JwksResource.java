@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.token;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.request.IfNoneMatch;
 import io.smallrye.common.annotation.NonBlocking;
@@ -15,9 +16,9 @@ import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jose4j.jwk.JsonWebKey.OutputControlLevel;
 import org.jose4j.jwk.JsonWebKeySet;
@@ -57,14 +58,11 @@ public class JwksResource {
             operationId = "getVerificationKeys",
             summary = "The keys that verify access tokens",
             description = "A JSON Web Key Set (RFC 7517).")
-    @APIResponse(
-            responseCode = "200",
-            description = "The key set",
-            content = @Content(schema = @Schema(implementation = KeySet.class)))
+    @APIResponseSchema(value = KeySet.class, responseDescription = "The key set")
     @APIResponse(
             responseCode = "304",
             description = "Not changed since the version in If-None-Match")
-    @APIResponse(responseCode = "503", description = "unavailable: there are no keys yet")
+    @Problems("unavailable: there are no keys yet")
     public Response keys(@HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
         if (!keys.loaded()) {
             return ProblemResponses.of(

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.twostep;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
@@ -25,9 +26,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Completes sign-ins over HTTP that began with a password. */
@@ -51,17 +50,10 @@ public class SecondFactorResource {
             description =
                     "Begin at /auth/login. Its ticket works once, for ten minutes. The response is the same as there"
                             + " without a second factor.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SignedInView.class)))
-    @APIResponse(
-            responseCode = "401",
-            description =
-                    "invalid-second-factor: try again with the same ticket. sign-in-expired: begin with the password"
-                            + " again")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many failures, or overload")
+    @APIResponseSchema(SignedInView.class)
+    @Problems("invalid-second-factor: try again with the same ticket")
+    @Problems("sign-in-expired: begin with the password again")
+    @Problems("too-many-requests: too many failures, or overload")
     public Response signIn(
             @NotNull @Valid SecondFactorRequest request,
             @Context HttpHeaders headers,

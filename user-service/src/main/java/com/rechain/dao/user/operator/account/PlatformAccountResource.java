@@ -3,6 +3,7 @@ package com.rechain.dao.user.operator.account;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.operator.OperatorAccess;
 import com.rechain.dao.user.operator.ReasonRequest;
@@ -31,10 +32,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden: I am not an operator")
+@Problems("forbidden: I am not an operator")
 public class PlatformAccountResource {
     private final PlatformAccountReads reads;
     private final Suspensions suspensions;
@@ -66,10 +66,7 @@ public class PlatformAccountResource {
             operationId = "listPlatformAccounts",
             summary = "The accounts of the platform, newest first",
             description = "For operators. Without a filter, all accounts.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = AccountPage.class)))
+    @APIResponseSchema(value = AccountPage.class, responseDescription = "One page")
     public Response list(
             @QueryParam("id") @Nullable UUID id,
             @Parameter(description = "The whole handle, in any case", example = "ada")
@@ -103,14 +100,9 @@ public class PlatformAccountResource {
                     "For operators. The person is signed out everywhere within seconds, and their programs lose their"
                             + " access. The reason is told by mail, and to who signs in with the right password."
                             + " Suspending the account again changes nothing; the first reason stays.")
-    @APIResponse(
-            responseCode = "200",
-            description = "Suspended",
-            content = @Content(schema = @Schema(implementation = PlatformAccountView.class)))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: there is no such account, or it was closed")
-    @APIResponse(responseCode = "409", description = "user-is-operator: dismiss the operator first")
+    @APIResponseSchema(value = PlatformAccountView.class, responseDescription = "Suspended")
+    @Problems("not-found: there is no such account, or it was closed")
+    @Problems("user-is-operator: dismiss the operator first")
     public Response suspend(
             @PathParam("userId") UUID userId, @NotNull @Valid ReasonRequest request) {
         return respond(userId, suspensions.suspend(access.require(), userId, request.reason()));
@@ -124,13 +116,8 @@ public class PlatformAccountResource {
             description =
                     "For operators. The person can sign in again, and is still a member of their spaces. They have to"
                             + " create new tokens for their programs. Restoring the account again changes nothing.")
-    @APIResponse(
-            responseCode = "200",
-            description = "Restored",
-            content = @Content(schema = @Schema(implementation = PlatformAccountView.class)))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: there is no such account, or it was closed")
+    @APIResponseSchema(value = PlatformAccountView.class, responseDescription = "Restored")
+    @Problems("not-found: there is no such account, or it was closed")
     public Response restore(@PathParam("userId") UUID userId) {
         return respond(userId, suspensions.restore(access.require(), userId));
     }

@@ -3,6 +3,7 @@ package com.rechain.dao.user.operator.space;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.operator.OperatorAccess;
 import com.rechain.dao.user.operator.space.LimitsOutcome.Stale;
 import com.rechain.dao.user.operator.space.LimitsOutcome.UnknownSpace;
@@ -22,9 +23,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden: I am not an operator")
-@APIResponse(responseCode = "404", description = "not-found")
+@Problems("forbidden: I am not an operator")
+@Problems("not-found")
 public class LimitsResource {
     private final LimitsService limits;
     private final OperatorAccess access;
@@ -51,9 +50,7 @@ public class LimitsResource {
             summary = "The limits of a space",
             description =
                     "For operators. The ETag names their version. Send it as If-Match to change them.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = LimitsView.class)))
+    @APIResponseSchema(LimitsView.class)
     public Response limits(@PathParam("spaceId") UUID spaceId) {
         access.require();
         return limits.find(spaceId)
@@ -66,13 +63,9 @@ public class LimitsResource {
             operationId = "setSpaceLimits",
             summary = "Set the limits of a space",
             description = "For operators. They hold from now on.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = LimitsView.class)))
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: the limits have changed since they were read")
-    @APIResponse(responseCode = "428", description = "precondition-required: send If-Match")
+    @APIResponseSchema(LimitsView.class)
+    @Problems("precondition-failed: the limits have changed since they were read")
+    @Problems("precondition-required: send If-Match")
     public Response set(
             @PathParam("spaceId") UUID spaceId,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,

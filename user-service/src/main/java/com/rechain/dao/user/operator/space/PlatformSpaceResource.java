@@ -3,6 +3,7 @@ package com.rechain.dao.user.operator.space;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.operator.OperatorAccess;
 import com.rechain.dao.user.operator.ReasonRequest;
 import com.rechain.dao.user.shared.text.NameSearch;
@@ -24,10 +25,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden: I am not an operator")
+@Problems("forbidden: I am not an operator")
 public class PlatformSpaceResource {
     private final PlatformSpaceReads reads;
     private final SpaceClosing closing;
@@ -58,10 +58,7 @@ public class PlatformSpaceResource {
             operationId = "listPlatformSpaces",
             summary = "The spaces of the platform, newest first",
             description = "For operators. Private spaces too, but nothing of what happens in them.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = SpacePage.class)))
+    @APIResponseSchema(value = SpacePage.class, responseDescription = "One page")
     public Response list(
             @Parameter(description = "A part of the name or slug. Case and accents do not matter.")
                     @QueryParam("q")
@@ -82,10 +79,8 @@ public class PlatformSpaceResource {
             operationId = "getPlatformSpace",
             summary = "A space, also a private one",
             description = "For operators.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = PlatformSpaceView.class)))
-    @APIResponse(responseCode = "404", description = "not-found")
+    @APIResponseSchema(PlatformSpaceView.class)
+    @Problems("not-found")
     public Response space(@PathParam("spaceId") UUID spaceId) {
         access.require();
         return present(spaceId);
@@ -100,14 +95,9 @@ public class PlatformSpaceResource {
                     "For operators. The space can be read as before and shows the reason, but gets no new members,"
                             + " invitations, proposals and comments. Votes that were published before go on. Closing"
                             + " it again changes nothing; the first reason stays.")
-    @APIResponse(
-            responseCode = "200",
-            description = "Closed",
-            content = @Content(schema = @Schema(implementation = PlatformSpaceView.class)))
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: an owner has changed the space just now. Try again")
+    @APIResponseSchema(value = PlatformSpaceView.class, responseDescription = "Closed")
+    @Problems("not-found")
+    @Problems("precondition-failed: an owner has changed the space just now. Try again")
     public Response close(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid ReasonRequest request) {
         closing.close(access.require(), spaceId, request.reason());
@@ -120,14 +110,9 @@ public class PlatformSpaceResource {
             operationId = "reopenSpace",
             summary = "Open a closed space again",
             description = "For operators. Opening it again changes nothing.")
-    @APIResponse(
-            responseCode = "200",
-            description = "Open",
-            content = @Content(schema = @Schema(implementation = PlatformSpaceView.class)))
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: an owner has changed the space just now. Try again")
+    @APIResponseSchema(value = PlatformSpaceView.class, responseDescription = "Open")
+    @Problems("not-found")
+    @Problems("precondition-failed: an owner has changed the space just now. Try again")
     public Response reopen(@PathParam("spaceId") UUID spaceId) {
         closing.reopen(access.require(), spaceId);
         return present(spaceId);

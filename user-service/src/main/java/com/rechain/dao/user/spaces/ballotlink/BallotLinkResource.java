@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.ballotlink;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.link.LinkState;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
@@ -21,9 +22,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -67,17 +67,10 @@ public class BallotLinkResource {
             summary = "Get an access token for one ballot",
             description =
                     "Takes the personal link of a mail about a vote, as often as needed until the vote closes. This changes nothing.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = BallotAccessView.class)))
-    @APIResponse(
-            responseCode = "403",
-            description =
-                    "full-sign-in-required: the space requires it, or the account has a second factor")
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(
-            responseCode = "410",
-            description = "link-closed, with state: EXPIRED if the vote is over, else REVOKED")
+    @APIResponseSchema(BallotAccessView.class)
+    @Problems("full-sign-in-required: the space requires it, or the account has a second factor")
+    @Problems("not-found")
+    @Problems("link-closed, with state: EXPIRED if the vote is over, else REVOKED")
     public Response open(@NotNull @Valid BallotLinkRequest request) {
         return switch (links.exchange(
                 request.proposalId(), request.token(), Boolean.TRUE.equals(request.orResult()))) {

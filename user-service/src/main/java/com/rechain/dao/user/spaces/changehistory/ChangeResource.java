@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.changehistory;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.shared.web.EnumParameters;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.changelog.ChangeKind;
@@ -19,10 +20,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +51,8 @@ public class ChangeResource {
     @Operation(
             operationId = "listChanges",
             summary = "Who changed which weight, role or rule of a space, newest first")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = EntryPage.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @APIResponseSchema(value = EntryPage.class, responseDescription = "One page")
+    @Problems("not-found: no space that I may see")
     public Response changes(
             @PathParam("idOrSlug") String idOrSlug,
             @Parameter(schema = @Schema(implementation = ChangeKind.class)) @QueryParam("kind")

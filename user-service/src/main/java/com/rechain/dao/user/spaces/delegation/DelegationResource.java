@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.delegation;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.shared.web.Instants;
@@ -32,9 +33,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Lets members delegate their weight over HTTP, and take it back. */
@@ -42,7 +42,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "delegations")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+@Problems("not-found: no space that I may see")
 public class DelegationResource {
     private final DelegationService delegations;
     private final DelegationReads reads;
@@ -66,9 +66,7 @@ public class DelegationResource {
     @Path("/{idOrSlug}/delegations")
     @Authenticated
     @Operation(operationId = "listDelegations", summary = "My current delegations in a space")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = DelegationsView.class)))
+    @APIResponseSchema(DelegationsView.class)
     public Response mine(@PathParam("idOrSlug") String idOrSlug) {
         UUID me = caller.require().userId();
         return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
@@ -86,17 +84,12 @@ public class DelegationResource {
                     "Replaces all my delegations for one scope: the space, a topic (a label of proposals) or one"
                             + " proposal. The narrowest scope counts. The change affects votes that start later. If I"
                             + " vote myself, my own weight counts for my ballot, even if a delegate has voted before.")
-    @APIResponse(
-            responseCode = "200",
-            description = "All my delegations in this space",
-            content = @Content(schema = @Schema(implementation = DelegationsView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description =
-                    "malformed-request: for example more than my whole weight, or a delegate named twice")
-    @APIResponse(responseCode = "403", description = "forbidden: I am not a member")
-    @APIResponse(responseCode = "409", description = "too-many-delegations")
-    @APIResponse(responseCode = "422", description = "delegate-not-a-member")
+    @APIResponseSchema(
+            value = DelegationsView.class,
+            responseDescription = "All my delegations in this space")
+    @Problems("malformed-request: for example more than my whole weight, or a delegate named twice")
+    @Problems("forbidden: I am not a member")
+    @Problems({"too-many-delegations", "delegate-not-a-member"})
     public Response put(
             @PathParam("idOrSlug") String idOrSlug, @NotNull @Valid PutDelegationsRequest wanted) {
         String until = wanted.expiresAt();

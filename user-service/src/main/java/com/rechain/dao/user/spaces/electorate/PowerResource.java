@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.electorate;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.tally.power.Occasion;
@@ -25,10 +26,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -55,13 +54,9 @@ public class PowerResource {
     @Operation(
             operationId = "getVotingPower",
             summary = "The weight of a member in a space, and its reasons")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = PowerView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: the time cannot be read or has not passed")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @APIResponseSchema(PowerView.class)
+    @Problems("malformed-request: the time cannot be read or has not passed")
+    @Problems("not-found: no space that I may see")
     public Response power(
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("userId") UUID userId,

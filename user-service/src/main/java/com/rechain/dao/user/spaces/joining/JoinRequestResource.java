@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.joining;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -40,6 +41,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -85,12 +87,9 @@ public class JoinRequestResource {
             responseCode = "200",
             description = "My earlier request waits for a decision",
             content = @Content(schema = @Schema(implementation = JoinRequestView.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "already-member, user-banned, joining-by-invitation, space-closed, or state-conflict: everyone can"
-                            + " join at once")
+    @Problems("not-found: no space that I may see")
+    @Problems({"already-member", "user-banned", "joining-by-invitation", "space-closed"})
+    @Problems("state-conflict: everyone can join at once")
     public Response ask(
             @PathParam("idOrSlug") String idOrSlug, @NotNull @Valid AskRequest request) {
         return respond(
@@ -102,12 +101,9 @@ public class JoinRequestResource {
             operationId = "listJoinRequests",
             summary = "Who waits to join a space, oldest first",
             description = "For owners and admins.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = JoinRequestPage.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @APIResponseSchema(value = JoinRequestPage.class, responseDescription = "One page")
+    @Problems("forbidden: only owners and admins may")
+    @Problems("not-found: no space that I may see")
     public Response list(
             @PathParam("idOrSlug") String idOrSlug,
             @QueryParam("limit") @Nullable Integer limit,
@@ -123,7 +119,7 @@ public class JoinRequestResource {
             summary = "Withdraw my request to join",
             description = "Withdrawing it again changes nothing.")
     @APIResponse(responseCode = "204", description = "Withdrawn")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @Problems("not-found: no space that I may see")
     public Response withdraw(@PathParam("idOrSlug") String idOrSlug) {
         return respond(requests.withdraw(SpaceKey.parse(idOrSlug), caller.require().userId()));
     }
@@ -143,11 +139,9 @@ public class JoinRequestResource {
             responseCode = "200",
             description = "The person was admitted before; their role and weight stay",
             content = @Content(schema = @Schema(implementation = MemberView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: my role does not allow this")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such request")
-    @APIResponse(responseCode = "409", description = "space-closed, space-limit-reached")
+    @Problems("forbidden: my role does not allow this")
+    @Problems("not-found: no such space that I may see, or no such request")
+    @Problems({"space-closed", "space-limit-reached"})
     public Response admit(
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("userId") UUID userId,
@@ -165,10 +159,8 @@ public class JoinRequestResource {
             description =
                     "For owners and admins. The person can ask again. To prevent it, ban them.")
     @APIResponse(responseCode = "204", description = "Refused")
-    @APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such request")
+    @Problems("forbidden: only owners and admins may")
+    @Problems("not-found: no such space that I may see, or no such request")
     public Response refuse(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("userId") UUID userId) {
         return respond(

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.membership;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
@@ -41,6 +42,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -89,16 +91,9 @@ public class MembershipResource {
             responseCode = "200",
             description = "I was a member already",
             content = @Content(schema = @Schema(implementation = MemberView.class)))
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no space that I may see. The owners of a private space add its members")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "joining-by-request, joining-by-invitation, user-banned: the space does not let everyone join;"
-                            + " space-closed, space-limit-reached")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
+    @Problems("not-found: no space that I may see. The owners of a private space add its members")
+    @Problems({"joining-by-request", "joining-by-invitation: the space does not let everyone join"})
+    @Problems({"user-banned", "space-closed", "space-limit-reached", "idempotency-key-reused"})
     public Response join(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key) {
@@ -116,8 +111,8 @@ public class MembershipResource {
             summary = "Leave a space",
             description = "My weight is 0 from now on. Leaving again changes nothing.")
     @APIResponse(responseCode = "204", description = "Left")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
-    @APIResponse(responseCode = "409", description = "last-owner: name another owner first")
+    @Problems("not-found: no space that I may see")
+    @Problems("last-owner: name another owner first")
     public Response leave(@PathParam("idOrSlug") String idOrSlug) {
         return switch (memberships.leave(SpaceKey.parse(idOrSlug), caller.require().userId())) {
             case Left() -> Response.noContent().build();
@@ -132,11 +127,8 @@ public class MembershipResource {
             operationId = "listMembers",
             summary = "The members of a space, by id",
             description = "With q, only those whose name or handle contains it.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = MemberPage.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @APIResponseSchema(value = MemberPage.class, responseDescription = "One page")
+    @Problems("not-found: no space that I may see")
     public Response members(
             @PathParam("idOrSlug") String idOrSlug,
             @Parameter(
@@ -176,15 +168,11 @@ public class MembershipResource {
             responseCode = "202",
             description = "Invited: the user becomes a member by accepting",
             content = @Content(schema = @Schema(implementation = InvitationView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: my role does not allow this")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such user")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "last-owner: name another owner first; user-banned: lift the ban first; space-closed;"
-                            + " space-limit-reached")
+    @Problems("forbidden: my role does not allow this")
+    @Problems("not-found: no such space that I may see, or no such user")
+    @Problems("last-owner: name another owner first")
+    @Problems("user-banned: lift the ban first")
+    @Problems({"space-closed", "space-limit-reached"})
     public Response put(
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("userId") UUID userId,

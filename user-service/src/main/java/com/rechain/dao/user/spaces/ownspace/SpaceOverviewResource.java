@@ -4,6 +4,7 @@ import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;
@@ -18,9 +19,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +49,9 @@ public class SpaceOverviewResource {
     @Operation(
             operationId = "getSpaceOverview",
             summary = "A space with its settings and my membership")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SpaceOverview.class)))
+    @APIResponseSchema(SpaceOverview.class)
     @APIResponse(responseCode = "304", description = "Unchanged: If-None-Match has its ETag")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @Problems("not-found: no space that I may see")
     public CompletionStage<Response> overview(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {

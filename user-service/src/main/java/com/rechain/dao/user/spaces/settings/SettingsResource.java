@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.settings;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.settings.content.Settings;
@@ -24,9 +25,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -54,12 +53,8 @@ public class SettingsResource {
             operationId = "getSpaceSettings",
             summary = "The governance settings of a space",
             description = "Older versions can still be read. The ETag names the version.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SettingsView.class)))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no space that I may see, or no such version")
+    @APIResponseSchema(SettingsView.class)
+    @Problems("not-found: no space that I may see, or no such version")
     public Response settings(
             @PathParam("idOrSlug") String idOrSlug,
             @QueryParam("version") @Min(0) @Nullable Long version) {
@@ -77,19 +72,13 @@ public class SettingsResource {
             description =
                     "For its owners and admins, unless only proposals may change the settings. Published proposals"
                             + " keep the settings that were valid at that time.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SettingsView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "settings-by-proposal-only, or settings-unusable: no member could publish a proposal with them")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: the settings have changed since they were read")
-    @APIResponse(responseCode = "428", description = "precondition-required: send If-Match")
+    @APIResponseSchema(SettingsView.class)
+    @Problems("forbidden: only owners and admins may")
+    @Problems("not-found: no space that I may see")
+    @Problems("settings-by-proposal-only")
+    @Problems("settings-unusable: no member could publish a proposal with them")
+    @Problems("precondition-failed: the settings have changed since they were read")
+    @Problems("precondition-required: send If-Match")
     public Response set(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,

@@ -8,6 +8,7 @@ import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
@@ -43,10 +44,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -87,10 +88,7 @@ public class SpaceResource {
             operationId = "listSpaces",
             summary = "The public spaces, newest first",
             description = "With q, only those whose name contains it.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = SpacePage.class)))
+    @APIResponseSchema(value = SpacePage.class, responseDescription = "One page")
     @APIResponse(
             responseCode = "304",
             description = "Not changed since the version in If-None-Match")
@@ -122,12 +120,11 @@ public class SpaceResource {
             description =
                     "I become its owner with weight 1. A template chooses who may join and how votes are decided. Safe to"
                             + " repeat with the same Idempotency-Key.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = SpaceView.class,
             responseCode = "201",
-            description = "The space",
-            content = @Content(schema = @Schema(implementation = SpaceView.class)))
-    @APIResponse(responseCode = "409", description = "slug-taken")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
+            responseDescription = "The space")
+    @Problems({"slug-taken", "idempotency-key-reused"})
     public Response create(
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @NotNull @Valid CreateSpaceRequest request) {
@@ -143,13 +140,11 @@ public class SpaceResource {
             operationId = "getSpace",
             summary = "A space",
             description = "The ETag names its version. Send it as If-Match to change the space.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SpaceView.class)))
+    @APIResponseSchema(SpaceView.class)
     @APIResponse(
             responseCode = "304",
             description = "Not changed since the version in If-None-Match")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @Problems("not-found: no space that I may see")
     public Response space(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
@@ -172,22 +167,14 @@ public class SpaceResource {
             operationId = "editSpace",
             summary = "Change a space",
             description = "For its owners and admins.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SpaceView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "weights-do-not-fit: the decimals cannot hold a weight; weight-decimals-in-use: a published proposal depends on the present ones")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: the space has changed since it was read")
-    @APIResponse(responseCode = "428", description = "precondition-required: send If-Match")
-    @APIResponse(
-            responseCode = "503",
-            description = "unavailable: the proposals cannot be checked before the decimals change")
+    @APIResponseSchema(SpaceView.class)
+    @Problems("forbidden: only owners and admins may")
+    @Problems("not-found: no space that I may see")
+    @Problems("weights-do-not-fit: the decimals cannot hold a weight")
+    @Problems("weight-decimals-in-use: a published proposal depends on the present ones")
+    @Problems("precondition-failed: the space has changed since it was read")
+    @Problems("precondition-required: send If-Match")
+    @Problems("unavailable: the proposals cannot be checked before the decimals change")
     public Response update(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,

@@ -11,9 +11,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Lists over HTTP the templates for new spaces. */
@@ -34,9 +33,7 @@ public class TemplateResource {
             operationId = "listSpaceTemplates",
             summary = "The templates for new spaces",
             description = "Each choice of a template is explained in a sentence.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = Templates.class)))
+    @APIResponseSchema(Templates.class)
     public Response templates() {
         return Response.ok(ALL).header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE).build();
     }

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.weightimport;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.spaces.list.ListAccess;
@@ -44,6 +45,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -53,10 +55,10 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-@APIResponse(responseCode = "404", description = "not-found: no space that I may see")
-@APIResponse(responseCode = "413", description = "payload-too-large: the list is over a limit")
-@APIResponse(responseCode = "503", description = "unavailable: other large lists are being read")
+@Problems("forbidden: only owners and admins may")
+@Problems("not-found: no space that I may see")
+@Problems("payload-too-large: the list is over a limit")
+@Problems("unavailable: other large lists are being read")
 public class WeightImportResource {
     private static final String EXAMPLE = "handle,weight\nada,250\ncharles,100\n";
 
@@ -112,17 +114,10 @@ public class WeightImportResource {
                                         implementation = JsonWeights.Item.class,
                                         maxItems = JsonImportParser.MAX_LINES))
             })
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = ImportView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description =
-                    "malformed-request: each error names its line, or the parameter that is needed")
-    @APIResponse(
-            responseCode = "409",
-            description = "state-conflict: the decimals of the space have just changed")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
+    @APIResponseSchema(ImportView.class)
+    @Problems("malformed-request: each error names its line, or the parameter that is needed")
+    @Problems("state-conflict: the decimals of the space have just changed")
+    @Problems("idempotency-key-reused")
     public Response csv(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -177,7 +172,7 @@ public class WeightImportResource {
                         schema = @Schema(implementation = WeightListRequest.class))
             })
     @APIResponse(responseCode = "200")
-    @APIResponse(responseCode = "400", description = "malformed-request: the file cannot be read")
+    @Problems("malformed-request: the file cannot be read")
     public ListPreview preview(
             @PathParam("idOrSlug") String idOrSlug,
             @BeanParam ListQuery query,

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.box.candidate;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
@@ -19,10 +20,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The HTTP route by which admins enter that a candidate has withdrawn. */
@@ -55,22 +54,13 @@ public class WithdrawalResource {
             summary = "Enters that a candidate has withdrawn from an election",
             description =
                     "Possible until the vote ends. It goes into the public log, and cannot be undone. Ballots that name the candidate stay valid.")
-    @APIResponse(
-            responseCode = "200",
-            description = "All who have withdrawn",
-            content =
-                    @Content(schema = @Schema(implementation = WithdrawalOutcome.Withdrawn.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: you are no owner or admin")
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal or candidate, or you are no member of its space")
-    @APIResponse(
-            responseCode = "409",
-            description = "state-conflict: the vote is no election, or is over")
-    @APIResponse(
-            responseCode = "503",
-            description = "unavailable: the membership cannot be checked now")
+    @APIResponseSchema(
+            value = WithdrawalOutcome.Withdrawn.class,
+            responseDescription = "All who have withdrawn")
+    @Problems("forbidden: you are no owner or admin")
+    @Problems("not-found: no such proposal or candidate, or you are no member of its space")
+    @Problems("state-conflict: the vote is no election, or is over")
+    @Problems("unavailable: the membership cannot be checked now")
     public Response withdraw(
             @PathParam("id") UUID proposalId,
             @Parameter(description = "The candidate's number among the choices, from 1")

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.http.export.TableContent;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.HiddenTallyCheck;
 import com.rechain.dao.voting.box.TitleLookup;
@@ -34,11 +35,9 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/proposals/{id}/ballots/export")
 @Tag(name = "votes")
 @RunOnVirtualThread
-@APIResponse(responseCode = "400", description = "malformed-request: format")
-@APIResponse(
-        responseCode = "404",
-        description = "not-found: no such proposal, or you may not see it")
-@APIResponse(responseCode = "423", description = "result-sealed: hidden until voting closes")
+@Problems("malformed-request: format")
+@Problems("not-found: no such proposal, or you may not see it")
+@Problems("result-sealed: hidden until voting closes")
 public class BallotExportResource {
     private static final String NAMES =
             "Whether the last column has the present names of the voters. By default true for XLSX and false for CSV.";

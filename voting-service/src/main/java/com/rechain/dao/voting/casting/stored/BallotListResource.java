@@ -4,6 +4,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.HiddenTallyCheck;
 import com.rechain.dao.voting.box.access.BoxAccess;
@@ -22,9 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "votes")
 @RunOnVirtualThread
 @Produces(MediaType.APPLICATION_JSON)
-@APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
+@Problems("malformed-request: limit or cursor")
 public class BallotListResource {
     private final BoxAccess access;
     private final HiddenTallyCheck sealCheck;
@@ -64,14 +65,9 @@ public class BallotListResource {
                     "The current ballot of each voter, with its reason and weight, sorted by each voter's first ballot: a replaced ballot"
                             + " keeps its place. If the rules hide the tally, ballots are hidden too, until the vote is closed or"
                             + " canceled. Those of a secret vote are listed at all times, without their choices.")
-    @APIResponse(
-            responseCode = "200",
-            description = "A page of ballots",
-            content = @Content(schema = @Schema(implementation = BallotPage.class)))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
-    @APIResponse(responseCode = "423", description = "result-sealed: hidden until voting closes")
+    @APIResponseSchema(value = BallotPage.class, responseDescription = "A page of ballots")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("result-sealed: hidden until voting closes")
     public Response ofProposal(
             @PathParam("id") UUID proposalId,
             @QueryParam("limit") @Nullable Integer limit,

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.casting.stored;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.electorate.VoterView;
@@ -18,9 +19,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -51,13 +51,8 @@ public class BallotStatusResource {
     @Operation(
             operationId = "ballotStatus",
             summary = "My weight on a proposal and my ballot, as far as I have them")
-    @APIResponse(
-            responseCode = "200",
-            description = "The status",
-            content = @Content(schema = @Schema(implementation = BallotStatus.class)))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
+    @APIResponseSchema(value = BallotStatus.class, responseDescription = "The status")
+    @Problems("not-found: no such proposal, or you may not see it")
     public Response status(@PathParam("id") UUID proposalId) {
         UUID voterId = caller.require().userId();
         return boxes.find(proposalId, Optional.of(voterId))

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.tally.record.VoteRecord;
@@ -97,17 +98,11 @@ public class ArchiveResource {
                     @Content(
                             mediaType = ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal, or you may not see it; result-not-ready, with endsAt; no-result: the vote was canceled")
-    @APIResponse(
-            responseCode = "423",
-            description = "result-sealed: hidden until voting closes, and not certified yet")
-    @APIResponse(
-            responseCode = "503",
-            description =
-                    "unavailable: the result is not in the log yet; repeat the request after Retry-After")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("result-not-ready, with endsAt")
+    @Problems("no-result: the vote was canceled")
+    @Problems("result-sealed: hidden until voting closes, and not certified yet")
+    @Problems("unavailable: the result is not in the log yet; repeat the request after Retry-After")
     public Response archive(
             @PathParam("id") UUID proposalId,
             @QueryParam("since")
@@ -154,16 +149,10 @@ public class ArchiveResource {
                     @Content(
                             mediaType = ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
-    @APIResponse(
-            responseCode = "409",
-            description = "state-conflict: the vote does not wait for trustees")
-    @APIResponse(
-            responseCode = "503",
-            description =
-                    "unavailable: the totals are not in the log yet; repeat the request after Retry-After")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("state-conflict: the vote does not wait for trustees")
+    @Problems(
+            "unavailable: the totals are not in the log yet; repeat the request after Retry-After")
     public Response encryptedArchive(
             @PathParam("id") UUID proposalId,
             @QueryParam("since")

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.voting.box.Box;
@@ -38,14 +39,10 @@ import org.jspecify.annotations.Nullable;
 /** Shows the certified result of a vote over HTTP. */
 @Path("/api/v1/proposals/{id}/result")
 @Tag(name = "votes")
-@APIResponse(
-        responseCode = "404",
-        description =
-                "not-found: no such proposal, or you may not see it; result-not-ready, with endsAt; no-result: the vote was"
-                        + " canceled")
-@APIResponse(
-        responseCode = "423",
-        description = "result-sealed: hidden until voting closes, and not certified yet")
+@Problems("not-found: no such proposal, or you may not see it")
+@Problems("result-not-ready, with endsAt")
+@Problems("no-result: the vote was canceled")
+@Problems("result-sealed: hidden until voting closes, and not certified yet")
 public class ResultResource {
     private final BoxAccess boxes;
     private final ResultService results;
@@ -128,7 +125,7 @@ public class ResultResource {
                                 "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
                         schema = @Schema(type = SchemaType.STRING, format = "binary"))
             })
-    @APIResponse(responseCode = "400", description = "malformed-request: format")
+    @Problems("malformed-request: format")
     public Response export(
             @PathParam("id") UUID proposalId,
             @QueryParam("format")

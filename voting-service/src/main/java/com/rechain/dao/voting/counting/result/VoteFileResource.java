@@ -6,6 +6,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.voting.VotingProblem;
@@ -74,15 +75,11 @@ public class VoteFileResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(type = SchemaType.OBJECT)))
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal, or you may not see it; result-not-ready, with endsAt; no-result: the vote was"
-                            + " canceled")
-    @APIResponse(responseCode = "409", description = "secret-vote: no ballot can be read")
-    @APIResponse(
-            responseCode = "423",
-            description = "result-sealed: hidden until voting closes, and not certified yet")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("result-not-ready, with endsAt")
+    @Problems("no-result: the vote was canceled")
+    @Problems("secret-vote: no ballot can be read")
+    @Problems("result-sealed: hidden until voting closes, and not certified yet")
     public Response voteFile(@PathParam("id") UUID proposalId) {
         Optional<Box> box = boxes.find(proposalId, caller.userId());
         if (box.isEmpty()) {

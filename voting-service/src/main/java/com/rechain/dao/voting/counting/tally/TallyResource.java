@@ -2,6 +2,7 @@ package com.rechain.dao.voting.counting.tally;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.HiddenTallyCheck;
 import com.rechain.dao.voting.box.access.BoxAccess;
@@ -18,9 +19,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -56,15 +56,10 @@ public class TallyResource {
             description =
                     "Exact numbers; the ETag changes with them. The certified result follows after the close. A canceled vote has no result:"
                             + " its tally stays as it was, and is shown even if the rules hid it.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The tally",
-            content = @Content(schema = @Schema(implementation = TallyView.class)))
+    @APIResponseSchema(value = TallyView.class, responseDescription = "The tally")
     @APIResponse(responseCode = "304", description = "Unchanged: If-None-Match has its ETag")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
-    @APIResponse(responseCode = "423", description = "result-sealed: hidden until voting closes")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("result-sealed: hidden until voting closes")
     public Response tally(
             @PathParam("id") UUID proposalId,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {

@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.overview.myvotes;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -36,9 +37,7 @@ public class IneligibleVotesResource {
             summary = "The open votes in my spaces on which I cannot vote, and why",
             description = "At most 20, the one that ends first at the top.")
     @APIResponse(responseCode = "200", description = "The votes")
-    @APIResponse(
-            responseCode = "503",
-            description = "unavailable: repeat the request after Retry-After")
+    @Problems("unavailable: repeat the request after Retry-After")
     public IneligibleVoteList list() {
         return new IneligibleVoteList(votes.of(caller.require().userId()));
     }

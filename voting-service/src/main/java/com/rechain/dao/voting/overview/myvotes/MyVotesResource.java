@@ -4,6 +4,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
+import com.rechain.dao.platform.openapi.Problems;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -59,7 +60,7 @@ public class MyVotesResource {
                     "In all spaces. A vote appears a moment after it has opened, also if you have delegated your weight, and disappears"
                             + " when you vote. A page can have fewer votes than its limit: more follow as long as there is a nextCursor.")
     @APIResponse(responseCode = "200", description = "A page of votes")
-    @APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
+    @Problems("malformed-request: limit or cursor")
     public Page<PendingVote> pending(
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
@@ -74,7 +75,7 @@ public class MyVotesResource {
             description =
                     "In all spaces, with the title of the proposal, my choice in words, and the outcome. /users/me/ballots has the receipts.")
     @APIResponse(responseCode = "200", description = "A page of votes")
-    @APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
+    @Problems("malformed-request: limit or cursor")
     public Page<MyVote> votes(
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.HiddenTallyCheck;
@@ -76,16 +77,10 @@ public class StreamResource {
     @APIResponse(
             responseCode = "204",
             description = "The vote is over, and Last-Event-ID names its last event")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
-    @APIResponse(responseCode = "423", description = "result-sealed: hidden until voting closes")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: you have too many streams open")
-    @APIResponse(
-            responseCode = "503",
-            description = "unavailable: there are too many streams; try again after Retry-After")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("result-sealed: hidden until voting closes")
+    @Problems("too-many-requests: you have too many streams open")
+    @Problems("unavailable: there are too many streams; try again after Retry-After")
     public Response stream(
             @PathParam("id") UUID proposalId,
             @HeaderParam(LAST_EVENT) @Nullable String lastEvent,

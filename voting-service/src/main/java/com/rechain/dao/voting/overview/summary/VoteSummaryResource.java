@@ -5,6 +5,7 @@ import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.runtime.MemoryFirst;
@@ -22,10 +23,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -67,14 +67,9 @@ public class VoteSummaryResource {
             summary = "How several votes stand, for a list",
             description =
                     "In the order of the ids. Proposals that are unknown, not published, or in a private space of others are left out.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The summaries",
-            content = @Content(schema = @Schema(implementation = VoteSummaryList.class)))
+    @APIResponseSchema(value = VoteSummaryList.class, responseDescription = "The summaries")
     @APIResponse(responseCode = "304", description = "Unchanged: If-None-Match has its ETag")
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: no id, more than 50, or one that is not valid")
+    @Problems("malformed-request: no id, more than 50, or one that is not valid")
     public CompletionStage<Response> find(
             @Parameter(
                             description =

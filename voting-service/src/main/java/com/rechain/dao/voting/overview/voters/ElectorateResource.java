@@ -5,6 +5,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
@@ -74,9 +75,7 @@ public class ElectorateResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = Electorate.class)))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
+    @Problems("not-found: no such proposal, or you may not see it")
     public Response electorate(@PathParam("id") UUID proposalId) {
         return access.find(proposalId, caller.userId())
                 .flatMap(box -> electorates.find(box.proposalId()))
@@ -102,11 +101,8 @@ public class ElectorateResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = VoterPage.class)))
-    @APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal, you may not see it, or its vote has not started")
+    @Problems("malformed-request: limit or cursor")
+    @Problems("not-found: no such proposal, you may not see it, or its vote has not started")
     public Response voters(
             @PathParam("id") UUID proposalId,
             @QueryParam("limit") @Nullable Integer limit,
@@ -135,9 +131,7 @@ public class ElectorateResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = VoterView.class)))
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such voter or proposal, or you may not see the proposal")
+    @Problems("not-found: no such voter or proposal, or you may not see the proposal")
     public Response voter(@PathParam("id") UUID proposalId, @PathParam("userId") UUID userId) {
         return access.find(proposalId, caller.userId())
                 .flatMap(box ->
@@ -162,10 +156,8 @@ public class ElectorateResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = FlowPage.class)))
-    @APIResponse(responseCode = "400", description = "malformed-request: limit or cursor")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
+    @Problems("malformed-request: limit or cursor")
+    @Problems("not-found: no such proposal, or you may not see it")
     public Response received(
             @PathParam("id") UUID proposalId,
             @PathParam("userId") UUID userId,

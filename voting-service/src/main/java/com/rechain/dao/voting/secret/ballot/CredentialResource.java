@@ -3,6 +3,7 @@ package com.rechain.dao.voting.secret.ballot;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
@@ -21,9 +22,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Hands a voter what encrypting a ballot needs. */
@@ -62,19 +62,12 @@ public class CredentialResource {
     @Operation(
             operationId = "myCredential",
             summary = "What I need to encrypt my ballot in a secret vote")
-    @APIResponse(
-            responseCode = "200",
-            description = "The election and my credential",
-            content = @Content(schema = @Schema(implementation = BallotCredential.class)))
-    @APIResponse(
-            responseCode = "403",
-            description = "not-eligible: no weight in the frozen electorate")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such proposal, or you may not see it")
-    @APIResponse(
-            responseCode = "409",
-            description = "state-conflict: the vote is not secret, has not opened, or has ended")
+    @APIResponseSchema(
+            value = BallotCredential.class,
+            responseDescription = "The election and my credential")
+    @Problems("not-eligible: no weight in the frozen electorate")
+    @Problems("not-found: no such proposal, or you may not see it")
+    @Problems("state-conflict: the vote is not secret, has not opened, or has ended")
     public Response credential(@PathParam("id") UUID proposalId) {
         UUID userId = caller.require().userId();
         return boxes.find(proposalId, Optional.of(userId))

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.secret.decryption;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
@@ -27,9 +28,9 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The HTTP routes by which people follow a secret vote, and trustees open its result. */
@@ -67,14 +68,9 @@ public class SecretVoteResource {
             operationId = "secretVote",
             summary =
                     "Who holds the key of a secret vote, its turnout, and who has still to open its result")
-    @APIResponse(
-            responseCode = "200",
-            description = "The state",
-            content = @Content(schema = @Schema(implementation = SecretVoteView.class)))
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
+    @APIResponseSchema(value = SecretVoteView.class, responseDescription = "The state")
+    @Problems(
+            "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
     public Response view(@PathParam("id") UUID proposalId) {
         return with(proposalId, vote -> uncached(vote.view()));
     }
@@ -85,15 +81,10 @@ public class SecretVoteResource {
     @Operation(
             operationId = "myShare",
             summary = "My encrypted share of the key, as a trustee of this vote")
-    @APIResponse(
-            responseCode = "200",
-            description = "The share",
-            content = @Content(schema = @Schema(implementation = TrusteeShare.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: you are no trustee of this vote")
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
+    @APIResponseSchema(value = TrusteeShare.class, responseDescription = "The share")
+    @Problems("forbidden: you are no trustee of this vote")
+    @Problems(
+            "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
     public Response share(@PathParam("id") UUID proposalId) {
         return asTrustee(
                 proposalId, (_, trustee) -> uncached(new TrusteeShare(trustee.encryptedShare())));
@@ -109,17 +100,12 @@ public class SecretVoteResource {
             description =
                     "Check the encrypted archive first, as `./dao secret open` does. The result follows within seconds once enough trustees have sent theirs.")
     @APIResponse(responseCode = "204", description = "It is stored, or no longer needed")
-    @APIResponse(responseCode = "400", description = "malformed-request")
-    @APIResponse(responseCode = "403", description = "forbidden: you are no trustee of this vote")
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict: the totals are not added up yet, or the vote was canceled")
-    @APIResponse(responseCode = "422", description = "invalid-trustee-message")
+    @Problems("malformed-request")
+    @Problems("forbidden: you are no trustee of this vote")
+    @Problems(
+            "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
+    @Problems("state-conflict: the totals are not added up yet, or the vote was canceled")
+    @Problems("invalid-trustee-message")
     public Response open(
             @PathParam("id") UUID proposalId, @NotNull @Valid DecryptionRequest request) {
         return asTrustee(
@@ -136,21 +122,13 @@ public class SecretVoteResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(operationId = "remindOfResult", summary = "Asks a trustee again to open the result")
     @APIResponse(responseCode = "204", description = "The trustee is told")
-    @APIResponse(responseCode = "400", description = "malformed-request")
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: you are no owner, admin or trustee")
-    @APIResponse(
-            responseCode = "404",
-            description =
-                    "not-found: no such proposal, you are no member of its space, or it is no secret vote that has opened")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict: the result does not wait for this person, or they were reminded in the last ten minutes")
-    @APIResponse(
-            responseCode = "503",
-            description = "unavailable: the membership cannot be checked now")
+    @Problems("malformed-request")
+    @Problems("forbidden: you are no owner, admin or trustee")
+    @Problems(
+            "not-found: no such proposal, you are no member of its space, or it is no secret vote that has opened")
+    @Problems(
+            "state-conflict: the result does not wait for this person, or they were reminded in the last ten minutes")
+    @Problems("unavailable: the membership cannot be checked now")
     public Response remind(
             @PathParam("id") UUID proposalId,
             @NotNull @Valid TrusteeReminders.ReminderRequest request) {

@@ -7,6 +7,7 @@ import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
@@ -53,12 +54,8 @@ import org.jspecify.annotations.Nullable;
         responseCode = "200",
         description = "The trustees",
         content = @Content(schema = @Schema(implementation = TrusteesView.class)))
-@APIResponse(
-        responseCode = "404",
-        description = "not-found: no such space, or you are no member of it")
-@APIResponse(
-        responseCode = "503",
-        description = "unavailable: the membership cannot be checked now")
+@Problems("not-found: no such space, or you are no member of it")
+@Problems("unavailable: the membership cannot be checked now")
 public class TrusteeResource {
     private final TrusteeService trustees;
     private final Memberships members;
@@ -85,7 +82,7 @@ public class TrusteeResource {
         this.caller = caller;
     }
 
-    /** Who is to hold the key. */
+    /** The people who are to hold the key. */
     public record TrusteesRequest(
             @NotNull @Size(min = 2, max = 9) @Schema(description = "Members of the space")
                     List<@NotNull UUID> userIds,
@@ -119,11 +116,10 @@ public class TrusteeResource {
             summary = "Names trustees, and asks them to make their key",
             description =
                     "It ends an unfinished ceremony. The present trustees stay until the new one is over.")
-    @APIResponse(
-            responseCode = "400",
-            description =
-                    "malformed-request: the people are not different members, or the threshold is not more than half of them and at most all")
-    @APIResponse(responseCode = "403", description = "forbidden: you are no owner or admin")
+    @Problems(
+            "malformed-request: the people are not different members, or the threshold is"
+                    + " not more than half of them and at most all")
+    @Problems("forbidden: you are no owner or admin")
     public Response name(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid TrusteesRequest request) {
         return as(
@@ -145,7 +141,7 @@ public class TrusteeResource {
             operationId = "dismissTrustees",
             summary = "Dismisses trustees, or ends their ceremony",
             description = "Votes that have opened still need them.")
-    @APIResponse(responseCode = "403", description = "forbidden: you are no owner or admin")
+    @Problems("forbidden: you are no owner or admin")
     public Response dismiss(
             @PathParam("spaceId") UUID spaceId, @PathParam("groupId") UUID groupId) {
         return as(SpaceRole.ADMIN, spaceId, _ -> trustees.dismiss(spaceId, groupId));
@@ -157,13 +153,10 @@ public class TrusteeResource {
     @Operation(
             operationId = "sendCeremonyMessage",
             summary = "Sends my message of the present round")
-    @APIResponse(responseCode = "400", description = "malformed-request")
-    @APIResponse(responseCode = "403", description = "forbidden: you are not one of these trustees")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict: it is another round, or you have sent another message in it")
-    @APIResponse(responseCode = "422", description = "invalid-trustee-message")
+    @Problems("malformed-request")
+    @Problems("forbidden: you are not one of these trustees")
+    @Problems("state-conflict: it is another round, or you have sent another message in it")
+    @Problems("invalid-trustee-message")
     public Response send(
             @PathParam("spaceId") UUID spaceId,
             @PathParam("groupId") UUID groupId,
@@ -182,14 +175,10 @@ public class TrusteeResource {
     @Operation(
             operationId = "remindOfCeremony",
             summary = "Asks a trustee again to take part in the ceremony")
-    @APIResponse(responseCode = "400", description = "malformed-request")
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: you are no owner, admin or trustee")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict: the ceremony does not wait for this person, or they were reminded in the last ten minutes")
+    @Problems("malformed-request")
+    @Problems("forbidden: you are no owner, admin or trustee")
+    @Problems(
+            "state-conflict: the ceremony does not wait for this person, or they were reminded in the last ten minutes")
     public Response remind(
             @PathParam("spaceId") UUID spaceId,
             @PathParam("groupId") UUID groupId,

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.background.webhook.WebhookKeys;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.proposal.api.RequiredSpace;
@@ -55,11 +56,9 @@ public class WebhookKeyResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = WebhookKeyView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space, or webhooks are turned off")
-    @APIResponse(responseCode = "503", description = "membership-unknown")
+    @Problems("forbidden")
+    @Problems("not-found: no such space, or webhooks are turned off")
+    @Problems("membership-unknown")
     public Response key(@QueryParam("spaceId") @Nullable UUID spaceId) {
         if (spaceId == null) {
             return RequiredSpace.missing();

@@ -2,6 +2,7 @@ package com.rechain.dao.proposal.proposal.lifecycle.publishing;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
@@ -69,21 +70,17 @@ public class PublishResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ProposalView.class)))
-    @APIResponse(
-            responseCode = "403",
-            description =
-                    "forbidden: not the author, or not in a role that may publish (with actions: proposing.actionsRole); proposal-threshold: too little own weight")
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict: not a draft; schedule-passed: edit startsAt or endsAt; text-unfit: edit the texts in errors; predecessor-unknown;"
-                            + " default-rules-unfit; too-many-proposals; action-unfit; weights-do-not-fit; too-heavy-for-secret; space-closed; space-limit-reached")
-    @APIResponse(
-            responseCode = "412",
-            description = "precondition-failed: the draft has changed since it was read")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
-    @APIResponse(responseCode = "503", description = "membership-unknown")
+    @Problems(
+            "forbidden: not the author, or not in a role that may publish (with actions: proposing.actionsRole)")
+    @Problems("proposal-threshold: too little own weight")
+    @Problems("not-found")
+    @Problems("state-conflict: not a draft")
+    @Problems("schedule-passed: edit startsAt or endsAt")
+    @Problems("text-unfit: edit the texts in errors")
+    @Problems({"predecessor-unknown", "default-rules-unfit", "too-many-proposals", "action-unfit"})
+    @Problems({"weights-do-not-fit", "too-heavy-for-secret", "space-closed", "space-limit-reached"})
+    @Problems("precondition-failed: the draft has changed since it was read")
+    @Problems({"idempotency-key-reused", "membership-unknown"})
     public Response publish(
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,

@@ -2,6 +2,7 @@ package com.rechain.dao.proposal.proposal.lifecycle.signing;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;
@@ -32,8 +33,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/api/v1/proposals/{id}/sign")
 @Tag(name = "proposals")
 @RunOnVirtualThread
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"not-found", "membership-unknown"})
 public class SigningResource {
     private final SigningService signing;
     private final ProposalAccess access;
@@ -93,11 +93,9 @@ public class SigningResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ProposalView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden; own-proposal")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "state-conflict; schedule-passed: too little time is left for the vote; space-closed")
+    @Problems({"forbidden", "own-proposal", "state-conflict"})
+    @Problems("schedule-passed: too little time is left for the vote")
+    @Problems("space-closed")
     public Response sign(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
         return AccessResponses.whenVisible(
@@ -121,7 +119,7 @@ public class SigningResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ProposalView.class)))
-    @APIResponse(responseCode = "409", description = "state-conflict")
+    @Problems("state-conflict")
     public Response unsign(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
         return AccessResponses.whenVisible(

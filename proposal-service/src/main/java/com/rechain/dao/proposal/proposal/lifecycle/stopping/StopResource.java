@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.proposal.lifecycle.stopping;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
@@ -40,11 +41,9 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "proposals")
 @Authenticated
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden")
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "409", description = "state-conflict; execution-under-way: try again")
-@APIResponse(responseCode = "422", description = "idempotency-key-reused")
-@APIResponse(responseCode = "503", description = "membership-unknown")
+@Problems({"forbidden", "not-found", "state-conflict"})
+@Problems("execution-under-way: try again")
+@Problems({"idempotency-key-reused", "membership-unknown"})
 public class StopResource {
     private final StopService stops;
     private final ProposalAccess access;

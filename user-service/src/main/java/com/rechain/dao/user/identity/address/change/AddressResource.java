@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.address.change;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.Requested;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.TooManyMails;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.TooManyPasswords;
@@ -50,10 +51,8 @@ public class AddressResource {
                     "The new address gets a link, and is yours once you have used it. Then both addresses get a mail."
                             + " For seven days, a link in the mail to the old one takes the change back.")
     @APIResponse(responseCode = "202", description = "The link will be sent")
-    @APIResponse(responseCode = "403", description = "wrong-password")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many failures or mails, or overload")
+    @Problems("wrong-password")
+    @Problems("too-many-requests: too many failures or mails, or overload")
     public Response change(
             @NotNull @Valid ChangeAddressRequest request, @Context HttpServerRequest http) {
         EmailAddress wanted = EmailAddress.parse(request.email()).orElseThrow();

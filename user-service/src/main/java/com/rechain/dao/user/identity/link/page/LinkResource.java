@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.link.page;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.link.MailLink;
 import com.rechain.dao.user.identity.link.action.LinkActions;
@@ -24,9 +25,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Shows and uses the links in mails, for the web app. */
@@ -34,8 +33,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "links")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "404", description = "not-found")
-@APIResponse(responseCode = "410", description = "link-closed, with state and kind")
+@Problems("not-found")
+@Problems("link-closed, with state and kind")
 public class LinkResource {
     private final LinkActions actions;
 
@@ -48,9 +47,7 @@ public class LinkResource {
             operationId = "getLink",
             summary = "What a link from a mail is for",
             description = "This changes nothing.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = LinkView.class)))
+    @APIResponseSchema(LinkView.class)
     public Response show(@PathParam("token") String token) {
         return actions.open(token)
                 .map(open -> NoStoreResponses.ok(LinkView.of(open)))
@@ -62,14 +59,10 @@ public class LinkResource {
             operationId = "useLink",
             summary = "Use a link from a mail",
             description = "Does what the link is for. A link works once.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = UsedLinkView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: the new password cannot be used")
-    @APIResponse(responseCode = "409", description = "email-taken: another account has the address")
-    @APIResponse(responseCode = "429", description = "too-many-requests: hashing is overloaded")
+    @APIResponseSchema(UsedLinkView.class)
+    @Problems("malformed-request: the new password cannot be used")
+    @Problems("email-taken: another account has the address")
+    @Problems("too-many-requests: hashing is overloaded")
     public Response use(
             @PathParam("token") String token,
             @NotNull LinkAnswers answers,

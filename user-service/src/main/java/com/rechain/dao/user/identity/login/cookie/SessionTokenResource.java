@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.login.cookie;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.session.EndReason;
@@ -27,10 +28,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /**
@@ -71,13 +72,9 @@ public class SessionTokenResource {
             in = ParameterIn.HEADER,
             schema = @Schema(implementation = String.class),
             description = "Any value. Clients that send neither Sec-Fetch-Site nor Origin need it.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SignedInView.class)))
-    @APIResponse(responseCode = "401", description = "invalid-refresh-token")
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: the request comes from another site")
+    @APIResponseSchema(SignedInView.class)
+    @Problems("invalid-refresh-token")
+    @Problems("forbidden: the request comes from another site")
     public Response refresh(@Context HttpHeaders headers, @Context HttpServerRequest http) {
         if (!SameOrigin.holds(http)) {
             return fromAnotherSite();
@@ -108,9 +105,7 @@ public class SessionTokenResource {
             description =
                     "Any value. Clients that send neither an access token nor Sec-Fetch-Site nor Origin need it.")
     @APIResponse(responseCode = "204", description = "Signed out")
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: the request comes from another site")
+    @Problems("forbidden: the request comes from another site")
     public Response logout(@Context HttpHeaders headers, @Context HttpServerRequest http) {
         Optional<Caller> me = caller.find();
         if (me.isEmpty() && !SameOrigin.holds(http)) {

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.login.mail;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
@@ -28,9 +29,8 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Signs people in by mail, over HTTP. */
@@ -79,12 +79,8 @@ public class MailSignInResource {
                             + " confirmed the address gets a link and a code, which work once, for 15 minutes."
                             + " An address that is only invited gets its invitation again.")
     @APIResponse(responseCode = "202", description = "Accepted")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: the operators have switched it off")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many mails were asked for")
+    @Problems("not-found: the operators have switched it off")
+    @Problems("too-many-requests: too many mails were asked for")
     public Response send(
             @NotNull @Valid SignInMailRequest request, @Context HttpServerRequest http) {
         if (!config.byMail()) {
@@ -105,16 +101,11 @@ public class MailSignInResource {
             operationId = "signInByCode",
             summary = "Sign in by the code in a mail",
             description = "Answers as /auth/login does. Only the code of the newest mail counts.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SignedInView.class)))
-    @APIResponse(
-            responseCode = "401",
-            description = "invalid-code. second-factor-required: the code is right, but not enough")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: the operators have switched it off")
-    @APIResponse(responseCode = "429", description = "too-many-requests: too many failures")
+    @APIResponseSchema(SignedInView.class)
+    @Problems("invalid-code")
+    @Problems("second-factor-required: the code is right, but not enough")
+    @Problems("not-found: the operators have switched it off")
+    @Problems("too-many-requests: too many failures")
     public Response byCode(
             @NotNull @Valid CodeSignInRequest request,
             @Context HttpHeaders headers,
@@ -135,22 +126,13 @@ public class MailSignInResource {
             description =
                     "Answers as /auth/login does. Also takes the link of an invitation to a person without an account: it creates"
                             + " the account, makes its handle and accepts the invitation.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SignedInView.class)))
-    @APIResponse(
-            responseCode = "401",
-            description = "second-factor-required: the link is right, but not enough")
-    @APIResponse(
-            responseCode = "403",
-            description = "full-sign-in-required: this link signs no one in")
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "invitation-closed, email-taken, handle-taken, space-closed, space-limit-reached")
-    @APIResponse(responseCode = "410", description = "link-closed, with state and kind")
-    @APIResponse(responseCode = "429", description = "too-many-requests: hashing is overloaded")
+    @APIResponseSchema(SignedInView.class)
+    @Problems("second-factor-required: the link is right, but not enough")
+    @Problems("full-sign-in-required: this link signs no one in")
+    @Problems({"not-found", "invitation-closed", "email-taken", "handle-taken", "space-closed"})
+    @Problems("space-limit-reached")
+    @Problems("link-closed, with state and kind")
+    @Problems("too-many-requests: hashing is overloaded")
     public Response byLink(
             @NotNull @Valid LinkSignInRequest request,
             @Context HttpHeaders headers,

@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.login.password;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.login.password.PasswordChangeOutcome.Changed;
 import com.rechain.dao.user.identity.login.password.PasswordChangeOutcome.Flawed;
 import com.rechain.dao.user.identity.login.password.PasswordChangeOutcome.Throttled;
@@ -47,13 +48,9 @@ public class PasswordResource {
             summary = "Change my password",
             description = "All my other sessions end.")
     @APIResponse(responseCode = "204", description = "Changed")
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: the new password cannot be used")
-    @APIResponse(responseCode = "403", description = "wrong-password")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many failures, or overload")
+    @Problems("malformed-request: the new password cannot be used")
+    @Problems("wrong-password")
+    @Problems("too-many-requests: too many failures, or overload")
     public Response change(
             @NotNull @Valid ChangePasswordRequest request, @Context HttpServerRequest http) {
         return switch (passwords.change(caller.require(), request, Client.of(http))) {

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.LastMethod;
@@ -37,9 +38,8 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Manages the caller's identities at the provider over HTTP. */
@@ -78,23 +78,19 @@ public class IdentityResource {
                             + " the code and the state of the address that you come back to, with the cookie. Do not"
                             + " press the button on that page. Setting a forgotten password anew removes the identities"
                             + " that were added in this way.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = IdentityView.class,
             responseCode = "201",
-            description = "The identity",
-            content = @Content(schema = @Schema(implementation = IdentityView.class)))
-    @APIResponse(
-            responseCode = "401",
-            description = "unauthenticated, identity-not-proved: the provider refuses the code")
-    @APIResponse(responseCode = "403", description = "wrong-password")
-    @APIResponse(responseCode = "404", description = "not-found: there is no provider")
-    @APIResponse(
-            responseCode = "409",
-            description = "identity-taken, state-conflict: you have too many identities")
-    @APIResponse(responseCode = "410", description = "sign-in-closed")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many failures, or overload")
-    @APIResponse(responseCode = "503", description = "unavailable: the provider does not answer")
+            responseDescription = "The identity")
+    @Problems("unauthenticated")
+    @Problems("identity-not-proved: the provider refuses the code")
+    @Problems("wrong-password")
+    @Problems("not-found: there is no provider")
+    @Problems("identity-taken")
+    @Problems("state-conflict: you have too many identities")
+    @Problems("sign-in-closed")
+    @Problems("too-many-requests: too many failures, or overload")
+    @Problems("unavailable: the provider does not answer")
     public Response link(
             @NotNull @Valid LinkIdentityRequest request,
             @Context HttpHeaders headers,
@@ -132,10 +128,8 @@ public class IdentityResource {
             operationId = "removeIdentity",
             summary = "Remove an identity at the provider from my account")
     @APIResponse(responseCode = "204", description = "Removed")
-    @APIResponse(responseCode = "404", description = "not-found: no identity of mine")
-    @APIResponse(
-            responseCode = "409",
-            description = "last-sign-in-method: you could not sign in any more")
+    @Problems("not-found: no identity of mine")
+    @Problems("last-sign-in-method: you could not sign in any more")
     public Response remove(@PathParam("id") UUID id) {
         return switch (linking.remove(caller.require(), id)) {
             case Removed() -> Response.noContent().build();

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.passkey.signin;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
 import com.rechain.dao.user.identity.login.cookie.SignedInView;
@@ -26,9 +27,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Signs people in over HTTP with a passkey alone. */
@@ -54,10 +53,8 @@ public class PasskeySignInResource {
                     "Pass the response to PublicKeyCredential.parseRequestOptionsFromJSON, and its result to"
                             + " navigator.credentials.get. The challenge works once, for ten minutes. The response is"
                             + " the same for everyone but for the challenge.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = RequestOptions.class)))
-    @APIResponse(responseCode = "409", description = "passkeys-unavailable")
+    @APIResponseSchema(RequestOptions.class)
+    @Problems("passkeys-unavailable")
     public Response options() {
         return service.options().map(NoStoreResponses::ok).orElseGet(RelyingParty::missing);
     }
@@ -69,11 +66,8 @@ public class PasskeySignInResource {
             description =
                     "Send what toJSON() of the PublicKeyCredential gives. The response is the same as after a sign-in"
                             + " by password. There is no second factor, because the device has verified its holder.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = SignedInView.class)))
-    @APIResponse(responseCode = "401", description = "invalid-passkey")
-    @APIResponse(responseCode = "403", description = "account-suspended")
+    @APIResponseSchema(SignedInView.class)
+    @Problems({"invalid-passkey", "account-suspended"})
     public Response signIn(
             @NotNull @Valid SignedChallenge signed,
             @Context HttpHeaders headers,

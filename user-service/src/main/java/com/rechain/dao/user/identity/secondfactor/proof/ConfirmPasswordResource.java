@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.secondfactor.proof;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.login.password.PasswordConfirmation;
 import com.rechain.dao.user.identity.login.password.PasswordVerdict;
@@ -57,10 +58,8 @@ public class ConfirmPasswordResource {
                     "For the next ten minutes, I can change my passkeys, authenticator app and recovery codes in this"
                             + " session. A new session can do so for its first ten minutes.")
     @APIResponse(responseCode = "204", description = "The password is right")
-    @APIResponse(responseCode = "403", description = "wrong-password")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: too many failures, or overload")
+    @Problems("wrong-password")
+    @Problems("too-many-requests: too many failures, or overload")
     public Response confirm(
             @NotNull @Valid ConfirmPasswordRequest request, @Context HttpServerRequest http) {
         Caller me = caller.require();

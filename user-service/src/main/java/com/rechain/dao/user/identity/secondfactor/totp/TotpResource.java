@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.secondfactor.totp;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.secondfactor.RecoveryCodesView;
 import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
@@ -22,9 +23,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Sets up and removes the caller's authenticator app over HTTP. */
@@ -51,10 +51,8 @@ public class TotpResource {
             description =
                     "The secret is shown only in this response. Send the first code of the app to /confirmation within"
                             + " 15 minutes. Until then nothing changes.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = NewTotpView.class)))
-    @APIResponse(responseCode = "403", description = "recent-sign-in-required")
+    @APIResponseSchema(NewTotpView.class)
+    @Problems("recent-sign-in-required")
     public Response begin() {
         Caller me = caller.require();
         return recentSignIn.isGivenBy(me)
@@ -71,13 +69,9 @@ public class TotpResource {
                     "From now on, signing in by password needs a second factor. The app replaces the one that you had."
                             + " The response has recovery codes if you have none left. Sending the same code again"
                             + " changes nothing, and shows no recovery codes; get new ones if you have not seen them.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = RecoveryCodesView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description = "malformed-request: the code is wrong, or it took too long")
-    @APIResponse(responseCode = "429", description = "too-many-requests: hashing is overloaded")
+    @APIResponseSchema(RecoveryCodesView.class)
+    @Problems("malformed-request: the code is wrong, or it took too long")
+    @Problems("too-many-requests: hashing is overloaded")
     public Response confirm(@NotNull @Valid TotpCodeRequest request) {
         return switch (apps.confirm(caller.require().userId(), request.code())) {
             case Confirmed(List<String> codes) -> NoStoreResponses.ok(new RecoveryCodesView(codes));
@@ -102,8 +96,8 @@ public class TotpResource {
     @DELETE
     @Operation(operationId = "removeAuthenticatorApp", summary = "Remove my authenticator app")
     @APIResponse(responseCode = "204", description = "Removed")
-    @APIResponse(responseCode = "403", description = "recent-sign-in-required")
-    @APIResponse(responseCode = "404", description = "not-found: I have none")
+    @Problems("recent-sign-in-required")
+    @Problems("not-found: I have none")
     public Response remove() {
         Caller me = caller.require();
         if (!recentSignIn.isGivenBy(me)) {

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.delegation.ranking;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.delegation.ScopeView;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
@@ -19,10 +20,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +44,8 @@ public class DelegateResource {
     @GET
     @Path("/{idOrSlug}/delegates")
     @Operation(operationId = "listDelegates", summary = "The delegates who receive the most weight")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = DelegateList.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @APIResponseSchema(DelegateList.class)
+    @Problems("not-found: no space that I may see")
     public Response delegates(
             @PathParam("idOrSlug") String idOrSlug,
             @Parameter(description = "For proposals with this label") @QueryParam("topic")

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.electorate.invitee;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.roster.RoleReads;
@@ -21,9 +22,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Shows members how many people could vote in their space. */
@@ -51,11 +50,9 @@ public class ElectorateSizeResource {
             operationId = "previewElectorate",
             summary = "How many people could vote if a vote began now",
             description = "For members. It has numbers only: no names and no addresses.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = ElectorateSizeView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: only members may")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @APIResponseSchema(ElectorateSizeView.class)
+    @Problems("forbidden: only members may")
+    @Problems("not-found: no space that I may see")
     public Response electorateSize(@PathParam("idOrSlug") String idOrSlug) {
         UUID userId = caller.require().userId();
         SpaceView space =

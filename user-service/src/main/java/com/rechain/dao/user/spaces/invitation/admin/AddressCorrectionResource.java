@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.invitation.admin;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
@@ -64,17 +65,13 @@ public class AddressCorrectionResource {
             responseCode = "200",
             description = "It has this address already; nothing was sent",
             content = @Content(schema = @Schema(implementation = InvitationView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: my role does not allow this")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such invitation")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "already-invited, already-member, user-banned, invitation-closed, space-closed,"
-                            + " space-limit-reached, or state-conflict: it has no address")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
-    @APIResponse(responseCode = "429", description = "too-many-requests: too many mails today")
+    @Problems("forbidden: my role does not allow this")
+    @Problems("not-found: no such space that I may see, or no such invitation")
+    @Problems({"already-invited", "already-member", "user-banned", "invitation-closed"})
+    @Problems({"space-closed", "space-limit-reached"})
+    @Problems("state-conflict: it has no address")
+    @Problems("idempotency-key-reused")
+    @Problems("too-many-requests: too many mails today")
     public Response correct(
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("invitationId") UUID invitationId,

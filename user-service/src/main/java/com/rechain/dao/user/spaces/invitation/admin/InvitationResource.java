@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.invitation.admin;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
@@ -49,6 +50,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -83,12 +85,9 @@ public class InvitationResource {
             operationId = "listInvitations",
             summary = "The invitations of a space, newest first",
             description = "For owners and admins. Also tells how many there are in each state.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = InvitationPage.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @APIResponseSchema(value = InvitationPage.class, responseDescription = "One page")
+    @Problems("forbidden: only owners and admins may")
+    @Problems("not-found: no space that I may see")
     public Response list(
             @PathParam("idOrSlug") String idOrSlug,
             @Parameter(
@@ -139,15 +138,11 @@ public class InvitationResource {
             responseCode = "200",
             description = "The same invitation is pending already; nothing was sent",
             content = @Content(schema = @Schema(implementation = InvitationView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: my role does not allow this")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such user")
-    @APIResponse(
-            responseCode = "409",
-            description = "already-member, user-banned, space-closed, space-limit-reached")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
-    @APIResponse(responseCode = "429", description = "too-many-requests: too many mails today")
+    @Problems("forbidden: my role does not allow this")
+    @Problems("not-found: no such space that I may see, or no such user")
+    @Problems({"already-member", "user-banned", "space-closed", "space-limit-reached"})
+    @Problems("idempotency-key-reused")
+    @Problems("too-many-requests: too many mails today")
     public Response invite(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -167,11 +162,9 @@ public class InvitationResource {
             summary = "Revoke an invitation",
             description = "For owners and admins. Revoking it again changes nothing.")
     @APIResponse(responseCode = "204", description = "Revoked")
-    @APIResponse(responseCode = "403", description = "forbidden: my role does not allow this")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such invitation")
-    @APIResponse(responseCode = "409", description = "invitation-closed: it was answered")
+    @Problems("forbidden: my role does not allow this")
+    @Problems("not-found: no such space that I may see, or no such invitation")
+    @Problems("invitation-closed: it was answered")
     public Response revoke(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("invitationId") UUID invitationId) {
         return respond(
@@ -187,21 +180,12 @@ public class InvitationResource {
             description =
                     "For owners and admins. It can be accepted as long as after it was first sent, also if it has"
                             + " expired meanwhile. Links in earlier mails stop working.")
-    @APIResponse(
-            responseCode = "200",
-            description = "Sent again",
-            content = @Content(schema = @Schema(implementation = InvitationView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: my role does not allow this")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such invitation")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "invitation-closed: it was answered or revoked, or has ended; space-closed; space-limit-reached")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: it was sent a few minutes ago")
+    @APIResponseSchema(value = InvitationView.class, responseDescription = "Sent again")
+    @Problems("forbidden: my role does not allow this")
+    @Problems("not-found: no such space that I may see, or no such invitation")
+    @Problems("invitation-closed: it was answered or revoked, or has ended")
+    @Problems({"space-closed", "space-limit-reached"})
+    @Problems("too-many-requests: it was sent a few minutes ago")
     public Response resend(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("invitationId") UUID invitationId) {
         return respond(

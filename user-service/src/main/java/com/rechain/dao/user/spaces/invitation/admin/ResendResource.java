@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.invitation.admin;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.invitation.admin.ResendOutcome.NotAllowed;
@@ -19,9 +20,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Sends all pending invitations of a space again over HTTP. */
@@ -51,15 +51,11 @@ public class ResendResource {
                     "For owners, and for admins as far as they may offer the roles. Those that were sent in the last"
                             + " ten minutes are left out, and so are open links. Sends up to 5,000, and no more than the"
                             + " space may send in a day. Repeat the request until the response says 0.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = ResentView.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
-    @APIResponse(responseCode = "409", description = "space-closed")
-    @APIResponse(
-            responseCode = "429",
-            description = "too-many-requests: the space may send no more today")
+    @APIResponseSchema(ResentView.class)
+    @Problems("forbidden: only owners and admins may")
+    @Problems("not-found: no space that I may see")
+    @Problems("space-closed")
+    @Problems("too-many-requests: the space may send no more today")
     public Response resendAll(@PathParam("idOrSlug") String idOrSlug) {
         return switch (invitations.resendAll(SpaceKey.parse(idOrSlug), caller.require().userId())) {
             case Resent(int number) -> Response.ok(new ResentView(number)).build();

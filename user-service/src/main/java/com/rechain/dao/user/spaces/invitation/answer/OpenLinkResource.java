@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.invitation.answer;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.spaces.roster.MemberView;
 import io.quarkus.security.Authenticated;
@@ -19,6 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Shows over HTTP what an open link offers, and lets people join by it. */
@@ -42,10 +44,8 @@ public class OpenLinkResource {
             operationId = "getInvitationLink",
             summary = "What an open link is for",
             description = "Everyone who has the link may read this. It changes nothing.")
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = OwnInvitationView.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no link that can still be used")
+    @APIResponseSchema(OwnInvitationView.class)
+    @Problems("not-found: no link that can still be used")
     public Response show(@PathParam("token") String token) {
         return reads.byLink(token)
                 .map(offer ->
@@ -74,12 +74,8 @@ public class OpenLinkResource {
             responseCode = "200",
             description = "I was a member already",
             content = @Content(schema = @Schema(implementation = MemberView.class)))
-    @APIResponse(responseCode = "404", description = "not-found")
-    @APIResponse(
-            responseCode = "409",
-            description =
-                    "invitation-closed, joining-by-invitation, user-banned, space-closed,"
-                            + " space-limit-reached")
+    @Problems({"not-found", "invitation-closed", "joining-by-invitation", "user-banned"})
+    @Problems({"space-closed", "space-limit-reached"})
     public Response join(@PathParam("token") String token) {
         return AnswerResponses.of(answers.join(token, caller.require().userId()));
     }

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.invitation.answer;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.spaces.roster.MemberView;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -21,6 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +53,7 @@ public class OwnInvitationResource {
             operationId = "listMyInvitations",
             summary = "The invitations that I can accept, newest first",
             description = "Those for my e-mail address are there once I have confirmed it.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = OwnInvitationPage.class)))
+    @APIResponseSchema(value = OwnInvitationPage.class, responseDescription = "One page")
     public Response list(
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
@@ -79,10 +78,8 @@ public class OwnInvitationResource {
             responseCode = "200",
             description = "I was a member already; my role and weight stay",
             content = @Content(schema = @Schema(implementation = MemberView.class)))
-    @APIResponse(responseCode = "404", description = "not-found: no invitation of mine")
-    @APIResponse(
-            responseCode = "409",
-            description = "invitation-closed, user-banned, space-closed, space-limit-reached")
+    @Problems("not-found: no invitation of mine")
+    @Problems({"invitation-closed", "user-banned", "space-closed", "space-limit-reached"})
     public Response accept(@PathParam("invitationId") UUID invitationId) {
         return AnswerResponses.of(answers.accept(invitationId, caller.require().userId()));
     }
@@ -95,8 +92,8 @@ public class OwnInvitationResource {
             description =
                     "After that, owners can invite me again but not simply add me. Declining again changes nothing.")
     @APIResponse(responseCode = "204", description = "Declined")
-    @APIResponse(responseCode = "404", description = "not-found: no invitation of mine")
-    @APIResponse(responseCode = "409", description = "invitation-closed")
+    @Problems("not-found: no invitation of mine")
+    @Problems("invitation-closed")
     public Response decline(@PathParam("invitationId") UUID invitationId) {
         return AnswerResponses.of(answers.decline(invitationId, caller.require().userId()));
     }

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.invitation.list;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.spaces.invitation.Offer;
@@ -42,6 +43,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +53,10 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
-@APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-@APIResponse(responseCode = "404", description = "not-found: no space that I may see")
-@APIResponse(responseCode = "413", description = "payload-too-large: the list is over a limit")
-@APIResponse(responseCode = "503", description = "unavailable: other large lists are being read")
+@Problems("forbidden: only owners and admins may")
+@Problems("not-found: no space that I may see")
+@Problems("payload-too-large: the list is over a limit")
+@Problems("unavailable: other large lists are being read")
 public class InviteeListResource {
     private static final String EXAMPLE =
             "email,role,weight\nada@example.org,AUTHOR,1\ncharles@example.org,,\n";
@@ -103,18 +105,10 @@ public class InviteeListResource {
                         mediaType = MediaType.APPLICATION_JSON,
                         schema = @Schema(implementation = InviteeListRequest.class))
             })
-    @APIResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = InviteeListView.class)))
-    @APIResponse(
-            responseCode = "400",
-            description =
-                    "malformed-request: each error names its line, or the parameter that is needed")
-    @APIResponse(
-            responseCode = "409",
-            description = "space-closed, space-limit-reached, state-conflict")
-    @APIResponse(responseCode = "422", description = "idempotency-key-reused")
-    @APIResponse(responseCode = "429", description = "too-many-requests: too many mails today")
+    @APIResponseSchema(InviteeListView.class)
+    @Problems("malformed-request: each error names its line, or the parameter that is needed")
+    @Problems({"space-closed", "space-limit-reached", "state-conflict", "idempotency-key-reused"})
+    @Problems("too-many-requests: too many mails today")
     public Response invite(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -165,7 +159,7 @@ public class InviteeListResource {
                         schema = @Schema(implementation = InviteeListRequest.class))
             })
     @APIResponse(responseCode = "200")
-    @APIResponse(responseCode = "400", description = "malformed-request: the file cannot be read")
+    @Problems("malformed-request: the file cannot be read")
     public ListPreview preview(
             @PathParam("idOrSlug") String idOrSlug,
             @BeanParam ListQuery query,

@@ -7,6 +7,7 @@ import com.rechain.dao.platform.http.export.TableContent;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.roster.RoleReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
@@ -36,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/spaces/{idOrSlug}/members/export")
 @Tag(name = "spaces")
 @RunOnVirtualThread
-@APIResponse(responseCode = "400", description = "malformed-request: format")
-@APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+@Problems("malformed-request: format")
+@Problems("not-found: no space that I may see")
 public class MemberExportResource {
     private final MemberTables members;
     private final SpaceReads spaces;

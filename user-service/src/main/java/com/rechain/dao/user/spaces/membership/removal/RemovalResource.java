@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.membership.removal;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -34,6 +35,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -71,13 +73,9 @@ public class RemovalResource {
                             + " now on. The person is told the reason, and comes back only by an invitation or a"
                             + " request that is admitted. Removing them again changes nothing.")
     @APIResponse(responseCode = "204", description = "Removed")
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: my role does not allow this, or it is me. To go, leave")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such member")
-    @APIResponse(responseCode = "409", description = "last-owner: name another owner first")
+    @Problems("forbidden: my role does not allow this, or it is me. To go, leave")
+    @Problems("not-found: no such space that I may see, or no such member")
+    @Problems("last-owner: name another owner first")
     public Response remove(
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("userId") UUID userId,
@@ -96,12 +94,9 @@ public class RemovalResource {
             operationId = "listBans",
             summary = "Who is banned from a space, oldest first",
             description = "For owners and admins.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content = @Content(schema = @Schema(implementation = BanPage.class)))
-    @APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-    @APIResponse(responseCode = "404", description = "not-found: no space that I may see")
+    @APIResponseSchema(value = BanPage.class, responseDescription = "One page")
+    @Problems("forbidden: only owners and admins may")
+    @Problems("not-found: no space that I may see")
     public Response list(
             @PathParam("idOrSlug") String idOrSlug,
             @QueryParam("limit") @Nullable Integer limit,
@@ -127,13 +122,9 @@ public class RemovalResource {
             responseCode = "200",
             description = "The person was banned already; the first reason stays",
             content = @Content(schema = @Schema(implementation = BanView.class)))
-    @APIResponse(
-            responseCode = "403",
-            description = "forbidden: my role does not allow this, or it is me")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such user")
-    @APIResponse(responseCode = "409", description = "last-owner: name another owner first")
+    @Problems("forbidden: my role does not allow this, or it is me")
+    @Problems("not-found: no such space that I may see, or no such user")
+    @Problems("last-owner: name another owner first")
     public Response ban(
             @PathParam("idOrSlug") String idOrSlug, @NotNull @Valid BanRequest request) {
         return respond(
@@ -153,10 +144,8 @@ public class RemovalResource {
                     "For owners and admins. The person can be invited again, or ask to join. Lifting it again changes"
                             + " nothing.")
     @APIResponse(responseCode = "204", description = "Lifted")
-    @APIResponse(responseCode = "403", description = "forbidden: only owners and admins may")
-    @APIResponse(
-            responseCode = "404",
-            description = "not-found: no such space that I may see, or no such person in it")
+    @Problems("forbidden: only owners and admins may")
+    @Problems("not-found: no such space that I may see, or no such person in it")
     public Response lift(@PathParam("idOrSlug") String idOrSlug, @PathParam("userId") UUID userId) {
         return respond(removals.lift(SpaceKey.parse(idOrSlug), caller.require().userId(), userId));
     }

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.space.SpaceRoles;
@@ -37,13 +38,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
         responseCode = "200",
         description = "The link as it is now",
         content = @Content(schema = @Schema(implementation = AuditorLinkView.class)))
-@APIResponse(responseCode = "403", description = "forbidden: you are no owner or admin")
-@APIResponse(
-        responseCode = "404",
-        description = "not-found: no such proposal, or you are no member of its space")
-@APIResponse(
-        responseCode = "503",
-        description = "unavailable: the membership cannot be checked now")
+@Problems("forbidden: you are no owner or admin")
+@Problems("not-found: no such proposal, or you are no member of its space")
+@Problems("unavailable: the membership cannot be checked now")
 public class AuditorLinkResource {
     private final BoxAccess boxes;
     private final SpaceRoles roles;
