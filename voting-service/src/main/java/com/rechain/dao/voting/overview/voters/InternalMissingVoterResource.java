@@ -46,7 +46,7 @@ public class InternalMissingVoterResource {
     /** The people who are about to get a mail. */
     public record VotersRequest(@NotNull @Size(min = 1, max = 1000) List<@NotNull UUID> ids) {}
 
-    /** Those of some people who can vote and have not. It changes nothing. */
+    /** Filters the ids to eligible voters without a ballot. It changes nothing. */
     @POST
     @Operation(hidden = true)
     public RecipientPage among(
