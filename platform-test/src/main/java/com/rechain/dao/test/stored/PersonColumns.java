@@ -36,6 +36,7 @@ public final class PersonColumns {
             Set.of(
                     "id",
                     "comment_id",
+                    "corrected_to",
                     "delivery_id",
                     "event_id",
                     "execution_id",
