@@ -11,6 +11,7 @@ import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -62,7 +63,8 @@ class BackingServicesResourceIT {
     @RepeatedTest(2)
     void aTestInheritsNoStoppedClockAndNoOutage() {
         assertThat(clock.instant()).isAfter(Instant.EPOCH);
-        given().get(users.url() + "/api/v1/users").then().statusCode(200);
+        URI list = URI.create(users.url() + "/api/v1/users");
+        given().port(list.getPort()).get(list).then().statusCode(200);
 
         clock.stopAt(Instant.EPOCH);
         users.goAway();
