@@ -896,6 +896,27 @@
             </build>
         </profile>
         <profile>
+            <!-- Reports which lines the unit tests of a module run, in its target/site/jacoco. -->
+            <id>coverage</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.jacoco</groupId>
+                        <artifactId>jacoco-maven-plugin</artifactId>
+                        <version>0.8.14</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>prepare-agent</goal>
+                                    <goal>report</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Shows the warnings of Error Prone too, for the modules that are compiled: mvn -Padvice clean test-compile -->
             <id>advice</id>
             <properties>
