@@ -15,6 +15,7 @@ export function ChoiceSummary({
   choices,
   choice,
   rules = {},
+  withdrawn = [],
 }: Omit<BallotSpec, "rules"> & { rules?: BallotSpec["rules"]; choice: Choice }) {
   if (isEncrypted(choice)) {
     return (
@@ -24,7 +25,8 @@ export function ChoiceSummary({
       </p>
     );
   }
-  const labelOf = (option: number) => choices[option - 1] ?? formatNumber(option);
+  const labelOf = (option: number) =>
+    (choices[option - 1] ?? formatNumber(option)) + (withdrawn.includes(option) ? ` (${text("withdrawn")})` : "");
   const kind = BALLOT_KINDS[system];
   if (kind === "one") {
     return (

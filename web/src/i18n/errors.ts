@@ -38,7 +38,15 @@ export function describeError(problem: DisplayError): string {
   return byCode.find(problem.code ?? "", { count: Math.ceil((problem.retryAfter || 1) / 60) }) ?? general("problem");
 }
 
+/** Rules of the server that share the sentence of another. */
+const SAME_RULE: Record<string, string> = {
+  "email-form": "email",
+  "not-blank": "required",
+  "not-empty": "required",
+  "not-null": "required",
+};
+
 /** Why a field was refused. The server's sentence is English, so it comes last. */
 export function describeFieldError({ rule, message }: { rule: string; message: string }): string {
-  return byCode.find(`rule.${rule}`) ?? message;
+  return byCode.find(`rule.${SAME_RULE[rule] ?? rule}`) ?? message;
 }

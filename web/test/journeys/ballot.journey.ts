@@ -147,6 +147,11 @@ describe("an election", () => {
 
     await stored(page);
     expect(cast()).toEqual([4]);
+
+    await button(page, "Withdraw a candidate").tap();
+    await page.getByLabel("Who withdraws?").selectOption("Dana Levi");
+    await button(page, "Withdraw").tap();
+    await page.locator(".chosen").getByText("Dana Levi (Withdrawn)").waitFor();
   });
 });
 

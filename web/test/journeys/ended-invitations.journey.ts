@@ -17,8 +17,20 @@ describe("an admin", () => {
 
     await address.fill(treasurer.email);
     await address.press("Enter");
-    await dialog.getByText("This person has another invitation.").waitFor();
+    await dialog.getByText("This address is already invited.").waitFor();
     await expectAccessible(page);
+    await page.setViewportSize({ width: 1280, height: 800 });
+    expect(await dialog.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+    const errors = [{ field: "email", rule: "email-form", message: "must be an e-mail address" }];
+    const json = { type: "about:blank", title: "Bad", detail: "email", status: 400, code: "malformed-request", errors };
+    await page.route(
+      "**/correct",
+      (route) => route.fulfill({ status: 400, contentType: "application/problem+json", json }),
+      { times: 1 },
+    );
+    await address.fill("marta@example");
+    await address.press("Enter");
+    await dialog.getByText("This is not an e-mail address.").first().waitFor();
     await address.fill("marta@example.org");
     await address.press("Enter");
 

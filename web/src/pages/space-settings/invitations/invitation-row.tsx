@@ -88,7 +88,7 @@ export function InvitationRow({ invitation: loaded, slug, scale }: Props) {
                 label={text("correct")}
                 ariaLabel={`${text("correct")}: ${name}`}
                 title={text("correct.title")}
-                action={text("resend")}
+                action={text("correct.send")}
                 onSubmit={correct}
               >
                 <Field
