@@ -1,6 +1,5 @@
 package com.rechain.dao.test.backing;
 
-import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.backing.BackingServices;
@@ -12,6 +11,9 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -61,10 +63,13 @@ class BackingServicesResourceIT {
     }
 
     @RepeatedTest(2)
-    void aTestInheritsNoStoppedClockAndNoOutage() {
+    void aTestInheritsNoStoppedClockAndNoOutage() throws Exception {
         assertThat(clock.instant()).isAfter(Instant.EPOCH);
         URI list = URI.create(users.url() + "/api/v1/users");
-        given().port(list.getPort()).get(list).then().statusCode(200);
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpRequest request = HttpRequest.newBuilder(list).build();
+            assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+        }
 
         clock.stopAt(Instant.EPOCH);
         users.goAway();
