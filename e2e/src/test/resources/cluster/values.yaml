@@ -8,9 +8,13 @@ user-service:
     DAO_SESSIONS_SECURE_COOKIE: "false"
     DAO_DB_ACQUISITION_TIMEOUT: &connection 20s
   javaOpts: &quick -XX:TieredStopAtLevel=1
-  resources: {requests: {cpu: 30m}}
-  # New nodes unpack MySQL last. A pod that is killed while it migrates leaves a half-changed schema.
-  probes: &patient {startup: {failureThreshold: 600}}
+  resources: {requests: {cpu: 100m}}
+  probes: &patient
+    # New nodes unpack MySQL last. A pod that is killed while it migrates leaves a half-changed schema.
+    startup: {failureThreshold: 600}
+    # A pod that waits for a processor is not dead. Restarting both of user-service leaves new gateways without keys.
+    liveness: {timeoutSeconds: 10, failureThreshold: 18}
+    readiness: {timeoutSeconds: 10}
 proposal-service:
   env:
     # Votes of a second or two, so that a journey sees its end.
@@ -27,21 +31,22 @@ voting-service:
     DAO_DB_ACQUISITION_TIMEOUT: *connection
   javaOpts: -XX:TieredStopAtLevel=1 -Dquarkus.datasource.jdbc.additional-jdbc-properties.socketTimeout=25000
   # No cache answers for it while the other services start.
-  resources: {requests: {cpu: 300m}}
+  resources: {requests: {cpu: 220m}}
   probes: *patient
 notification-service:
   javaOpts: *quick
   probes: *patient
-  resources: {requests: {cpu: 10m}}
+  resources: {requests: {cpu: 40m}}
 media-service:
   probes: *patient
   env: {DAO_MEDIA_DECODERS_PROCESSES: "1"}
   javaOpts: -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=20
-  resources: {requests: {cpu: 10m, memory: 1280Mi}, limits: {memory: 1280Mi}}
+  resources: {requests: {cpu: 40m, memory: 1280Mi}, limits: {memory: 1280Mi}}
 gateway:
   env: {DAO_GATEWAY_DEADLINE_ANSWER: PT40S, DAO_GATEWAY_DEADLINE_ATTEMPT: PT6S}
   javaOpts: *quick
-  resources: {requests: {cpu: 200m}}
+  resources: {requests: {cpu: 150m}}
+  probes: *patient
   # The tests come by a load balancer that leaves lost nodes out.
   service: {type: NodePort, externalTrafficPolicy: Local}
 trial:
