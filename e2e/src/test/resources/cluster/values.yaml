@@ -8,10 +8,10 @@ user-service:
     DAO_SESSIONS_SECURE_COOKIE: "false"
     DAO_DB_ACQUISITION_TIMEOUT: &connection 20s
   javaOpts: &quick -XX:TieredStopAtLevel=1
-  resources: {requests: {cpu: 100m}}
+  resources: {requests: {cpu: 70m}}
   probes: &patient
     # New nodes unpack MySQL last. A pod that is killed while it migrates leaves a half-changed schema.
-    startup: {failureThreshold: 600}
+    startup: {periodSeconds: 3, failureThreshold: 200}
     # A pod that waits for a processor is not dead. Restarting both of user-service leaves new gateways without keys.
     liveness: {timeoutSeconds: 10, failureThreshold: 18}
     readiness: {timeoutSeconds: 10}
@@ -21,7 +21,7 @@ proposal-service:
     DAO_PROPOSAL_MIN_VOTING_PERIOD: PT1S
     DAO_DB_ACQUISITION_TIMEOUT: *connection
   javaOpts: *quick
-  resources: {requests: {cpu: 100m}}
+  resources: {requests: {cpu: 70m}}
   probes: *patient
 voting-service:
   env:
@@ -31,7 +31,7 @@ voting-service:
     DAO_DB_ACQUISITION_TIMEOUT: *connection
   javaOpts: -XX:TieredStopAtLevel=1 -Dquarkus.datasource.jdbc.additional-jdbc-properties.socketTimeout=25000
   # No cache answers for it while the other services start.
-  resources: {requests: {cpu: 220m}}
+  resources: {requests: {cpu: 200m}}
   probes: *patient
 notification-service:
   javaOpts: *quick
@@ -43,9 +43,10 @@ media-service:
   javaOpts: -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=20
   resources: {requests: {cpu: 40m, memory: 1280Mi}, limits: {memory: 1280Mi}}
 gateway:
-  env: {DAO_GATEWAY_DEADLINE_ANSWER: PT40S, DAO_GATEWAY_DEADLINE_ATTEMPT: PT6S}
+  # A new gateway can stand still for four seconds while the other pods start.
+  env: {DAO_GATEWAY_DEADLINE_ANSWER: PT40S, DAO_GATEWAY_DEADLINE_ATTEMPT: PT18S, DAO_GATEWAY_DEADLINE_CONNECT: PT10S}
   javaOpts: *quick
-  resources: {requests: {cpu: 150m}}
+  resources: {requests: {cpu: 230m}}
   probes: *patient
   # The tests come by a load balancer that leaves lost nodes out.
   service: {type: NodePort, externalTrafficPolicy: Local}
@@ -53,5 +54,5 @@ trial:
   mysql:
     resources: {requests: {cpu: 200m}}
 monitoring:
-  serviceMonitor: {enabled: true, interval: 5s}
+  serviceMonitor: {enabled: true, interval: 15s}
   prometheusRule: {enabled: true}
