@@ -74,6 +74,8 @@ class ScalingIT {
         Vote vote = Community.of(5).openVote(Duration.ofMinutes(30));
         try (AutoscalerLog log = AutoscalerLog.of(RELEASE, "voting-service")) {
             RELEASE.kubectl("scale", "statefulset/dao-kafka", "--replicas=0");
+            // A broker that is stopping can still take the ballot's events.
+            RELEASE.kubectl("wait", "pod/dao-kafka-0", "--for=delete", "--timeout=3m");
             vote.cast(vote.community().owner(), Vote.FOR).orFail();
             awaitPods("voting-service", 3);
             RELEASE.kubectl("scale", "statefulset/dao-kafka", "--replicas=1");
