@@ -6,6 +6,8 @@ global:
 user-service:
   env:
     DAO_SESSIONS_SECURE_COOKIE: "false"
+    # The load renews no tokens, and a rollout can take more than their usual ten minutes.
+    DAO_TOKENS_LIFETIME: PT25M
     DAO_DB_ACQUISITION_TIMEOUT: &connection 20s
   javaOpts: &quick -XX:TieredStopAtLevel=1
   resources: {requests: {cpu: 70m}}

@@ -26,7 +26,10 @@ class DisruptionIT {
 
     @Test
     void noRequestFailsWhileTheReleaseIsUpgradedToOtherImagesAndRolledBack() {
-        assertNoRequestFails("helm upgrade", () -> release.deploy(Release.NEXT_VERSION));
+        Runnable upgrade = () -> release.deploy(Release.NEXT_VERSION, "--wait=false");
+        Runnable rollback = () -> Cluster.helm("rollback", Release.NAME, "-n", release.namespace());
+
+        assertNoRequestFails("helm upgrade", () -> release.rollOut(upgrade));
 
         assertThat(
                         release.kubectl(
@@ -38,17 +41,10 @@ class DisruptionIT {
                                 "yaml"))
                 .contains(":" + Release.NEXT_VERSION);
 
-        assertNoRequestFails(
-                "helm rollback",
-                () ->
-                        Cluster.helm(
-                                "rollback",
-                                Release.NAME,
-                                "-n",
-                                release.namespace(),
-                                "--wait",
-                                "--timeout",
-                                "8m"));
+        assertNoRequestFails("helm rollback", () -> release.rollOut(rollback));
+
+        assertThat(release.kubectl("get", "deployments", "-o", "wide"))
+                .doesNotContain(":" + Release.NEXT_VERSION);
     }
 
     @Test

@@ -124,9 +124,34 @@ public final class Release {
 
     /** Waits until the rollout of every service is complete. */
     void awaitSettled() {
-        for (String service : ServiceName.texts()) {
-            kubectl("rollout", "status", "deployment/" + NAME + "-" + service, "--timeout=5m");
+        deployments().forEach(this::awaitRollout);
+    }
+
+    /**
+     * Applies a change of the release, and waits for its pods. A cluster that is too small for the
+     * usual load replaces one service at a time: six starting pods would starve those that serve.
+     */
+    void rollOut(Runnable change) {
+        List<String> paused = new ArrayList<>(Cluster.load(100) < 100 ? deployments() : List.of());
+        paused.forEach(deployment -> kubectl("rollout", "pause", deployment));
+        try {
+            change.run();
+            while (!paused.isEmpty()) {
+                kubectl("rollout", "resume", paused.getFirst());
+                awaitRollout(paused.removeFirst());
+            }
+        } finally {
+            paused.forEach(deployment -> kubectl("rollout", "resume", deployment));
         }
+        awaitSettled();
+    }
+
+    private void awaitRollout(String deployment) {
+        kubectl("rollout", "status", deployment, "--timeout=5m");
+    }
+
+    private static List<String> deployments() {
+        return ServiceName.texts().stream().map(name -> "deployment/" + NAME + "-" + name).toList();
     }
 
     private static Release install() {
