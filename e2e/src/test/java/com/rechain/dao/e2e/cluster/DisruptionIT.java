@@ -49,7 +49,7 @@ class DisruptionIT {
 
     @Test
     void noRequestFailsWhileANodeIsDrained() {
-        String node = Cluster.nodes().getLast();
+        String node = ExpendableNode.occupiedBy(release);
         try {
             assertNoRequestFails(
                     "node drain",

@@ -32,10 +32,10 @@ class NodeLossIT {
                 kill.isPresent() && revive.isPresent(),
                 "DAO_CLUSTER_KILL_NODE and DAO_CLUSTER_REVIVE_NODE are not set");
         Release release = Release.get();
+        String node = ExpendableNode.occupiedBy(release);
         Community community = Community.of(40);
         MixedLoad.warmUp(community.openVote(Duration.ofMinutes(30)), RATE);
         Vote vote = community.openVote(Duration.ofMinutes(30));
-        String node = Cluster.nodes().getLast();
         try {
             CompletableFuture<LoadResult> load = MixedLoad.on(vote, RATE, AROUND_THE_LOSS);
             Waiting.until(() -> vote.tally().json().path("ballots").asInt(), count -> count >= 20);

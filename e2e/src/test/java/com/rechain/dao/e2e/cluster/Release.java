@@ -122,6 +122,20 @@ public final class Release {
                 .asInt();
     }
 
+    /** The pods of a service that are not being stopped, with further options of kubectl. */
+    List<String> pods(String service, String... options) {
+        String label = "app.kubernetes.io/name=" + service;
+        List<String> words = new ArrayList<>(List.of("pods", "-n", namespace, "-l", label));
+        words.addAll(List.of(options));
+        return Cluster.get(words.toArray(String[]::new))
+                .path("items")
+                .valueStream()
+                .map(pod -> pod.path("metadata"))
+                .filter(pod -> !pod.has("deletionTimestamp"))
+                .map(pod -> pod.path("name").asText())
+                .toList();
+    }
+
     /** Waits until the rollout of every service is complete. */
     void awaitSettled() {
         deployments().forEach(this::awaitRollout);

@@ -98,15 +98,7 @@ class ScalingIT {
 
     /** The pods that are not being stopped. */
     private static List<String> pods() {
-        String label = "app.kubernetes.io/name=" + SCALED;
-        List<String> names =
-                Cluster.get("pods", "-n", RELEASE.namespace(), "-l", label)
-                        .path("items")
-                        .valueStream()
-                        .map(pod -> pod.path("metadata"))
-                        .filter(pod -> !pod.has("deletionTimestamp"))
-                        .map(pod -> pod.path("name").asText())
-                        .toList();
+        List<String> names = RELEASE.pods(SCALED);
         assertThat(names).hasSizeGreaterThanOrEqualTo(2);
         return names;
     }
