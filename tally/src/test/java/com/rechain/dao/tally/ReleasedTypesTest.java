@@ -38,7 +38,8 @@ class ReleasedTypesTest {
     private static final Path SHAPES = RELEASES.resolve("685fd273.tally-shapes.txt");
 
     /** Provisions is the only record that gains components, as ADR 0087 explains. */
-    private static final String LATER_PROVISIONS = " oneMemberOneVote leastBallots secondRound";
+    private static final String LATER_PROVISIONS =
+            " oneMemberOneVote leastBallots secondRound chairEnds paper mostOwners";
 
     @Test
     void everyPublicTypeAndMemberIsStillThere() throws Exception {

@@ -52,6 +52,10 @@ public final class OptionTally implements Tally {
         return Arrays.stream(options).map(Count::weight).toList();
     }
 
+    public Sums sums() {
+        return new Sums(scores(), BigInteger.ZERO, total());
+    }
+
     /** Weight and ballots of each option, in the options' order. */
     public List<Count> perOption() {
         return List.of(options);

@@ -2,14 +2,19 @@ package com.rechain.dao.tally.outcome;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 
-/** An electorate with proxies or withdrawals. It is not public, so it can gain components. */
+/**
+ * An electorate with proxies, withdrawals or attendance. It is not public, so it can gain
+ * components.
+ */
 record AdjustedEligibility(
         BigInteger weight,
         long voters,
         long represented,
         long proxyBallots,
-        List<Integer> withdrawn)
+        List<Integer> withdrawn,
+        Optional<Present> attendance)
         implements Eligibility {
 
     AdjustedEligibility {

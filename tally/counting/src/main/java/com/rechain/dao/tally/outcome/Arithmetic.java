@@ -32,7 +32,13 @@ public record Arithmetic(
 
     /** Whether the participation is enough. */
     public static Arithmetic quorum(QuorumRule rule, Measures measures) {
-        Rational measured = measures.of(rule.base());
+        return quorum(rule, measures, measures.eligible());
+    }
+
+    /** The same with the attendance of a meeting. */
+    public static Arithmetic quorum(QuorumRule rule, Measures measures, Eligibility eligible) {
+        Rational measured =
+                measures.of(rule.base(), eligible.attendance().orElseGet(measures::byBallots));
         return switch (rule.threshold()) {
             case Threshold.Amount(BigInteger amount) ->
                     of(rule.base().code(), measured, amount, ALL, rule.comparison());
@@ -48,10 +54,14 @@ public record Arithmetic(
 
     /** Whether the weight in favour is enough. */
     public static Arithmetic approval(ApprovalRule rule, Measures measures) {
+        return approval(rule, measures, measures.eligible());
+    }
+
+    static Arithmetic approval(ApprovalRule rule, Measures measures, Eligibility eligible) {
         return of(
                 rule.base().code(),
                 measures.inFavour(),
-                measures.of(rule.base()),
+                measures.of(rule.base(), eligible.attendance().orElseGet(measures::byBallots)),
                 rule.fraction(),
                 rule.comparison());
     }
@@ -76,7 +86,7 @@ public record Arithmetic(
         return of(
                 rule.base().code(),
                 measures.vetoing(),
-                measures.of(rule.base()),
+                measures.of(rule.base(), measures.byBallots()),
                 rule.fraction(),
                 rule.comparison());
     }

@@ -18,10 +18,15 @@ public record Bars(
         Optional<Arithmetic> veto) {
 
     public static Bars of(Rules rules, Measures measures) {
+        return of(rules, measures, measures.eligible());
+    }
+
+    /** The same with the attendance of a meeting. */
+    public static Bars of(Rules rules, Measures measures, Eligibility eligible) {
         return new Bars(
-                Arithmetic.quorum(rules.quorum(), measures),
+                Arithmetic.quorum(rules.quorum(), measures, eligible),
                 Optional.ofNullable(rules.approval())
-                        .map(rule -> Arithmetic.approval(rule, measures)),
+                        .map(rule -> Arithmetic.approval(rule, measures, eligible)),
                 Optional.ofNullable(rules.minimumApproval())
                         .map(rule -> Arithmetic.minimum(rule, measures)),
                 Optional.ofNullable(rules.provisions().veto())

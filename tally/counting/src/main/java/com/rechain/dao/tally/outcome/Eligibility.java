@@ -3,6 +3,7 @@ package com.rechain.dao.tally.outcome;
 import com.rechain.dao.tally.ballot.Count;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 
 /** The eligible voters and candidates. Begin with an {@link Eligible}, and add what applies. */
 public sealed interface Eligibility permits Eligible, AdjustedEligibility {
@@ -27,17 +28,34 @@ public sealed interface Eligibility permits Eligible, AdjustedEligibility {
         return List.of();
     }
 
+    /** Empty outside a meeting. Rules that count those present then count the ballots. */
+    default Optional<Present> attendance() {
+        return Optional.empty();
+    }
+
+    default Eligibility withAttendance(Present present) {
+        return new AdjustedEligibility(
+                weight(),
+                voters(),
+                represented(),
+                proxyBallots(),
+                withdrawn(),
+                Optional.of(present));
+    }
+
     default Eligibility withRepresented(long number) {
-        return new AdjustedEligibility(weight(), voters(), number, proxyBallots(), withdrawn());
+        return new AdjustedEligibility(
+                weight(), voters(), number, proxyBallots(), withdrawn(), attendance());
     }
 
     default Eligibility withProxyBallots(long number) {
-        return new AdjustedEligibility(weight(), voters(), represented(), number, withdrawn());
+        return new AdjustedEligibility(
+                weight(), voters(), represented(), number, withdrawn(), attendance());
     }
 
     default Eligibility withWithdrawn(List<Integer> candidates) {
         return new AdjustedEligibility(
-                weight(), voters(), represented(), proxyBallots(), candidates);
+                weight(), voters(), represented(), proxyBallots(), candidates, attendance());
     }
 
     /** How many of the voters have cast one of these ballots. */

@@ -2,6 +2,7 @@ package com.rechain.dao.tally.outcome;
 
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.ballot.OptionTally;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.rules.ApprovalBase;
 import com.rechain.dao.tally.rules.QuorumBase;
@@ -49,14 +50,19 @@ public record Measures(
     }
 
     public static Measures ofBasic(OptionTally tally, Eligibility eligible) {
-        List<Rational> scores = tally.scores().stream().map(Rational::of).toList();
+        return ofSums(tally.sums(), eligible);
+    }
+
+    /** The same from sums. Blank weight abstains. */
+    public static Measures ofSums(Sums sums, Eligibility eligible) {
+        List<Rational> scores = sums.scores();
         Rational vetoing = score(scores, 4);
         return new Measures(
                 scores.get(0),
                 scores.get(1).plus(vetoing),
                 vetoing,
-                score(scores, 3),
-                tally.total(),
+                score(scores, 3).plus(Rational.of(sums.blank())),
+                sums.cast(),
                 eligible);
     }
 
@@ -76,7 +82,12 @@ public record Measures(
         return new Measures(best, rest, Rational.ZERO, Rational.ZERO, cast, eligible);
     }
 
-    Rational of(QuorumBase base) {
+    /** Those present, as far as the ballots show them. */
+    Present byBallots() {
+        return new Present(cast.ballots() + eligible.represented(), cast.weight());
+    }
+
+    Rational of(QuorumBase base, Present present) {
         return switch (base) {
             case CAST -> Rational.of(cast.weight());
             case FOR_ABSTAIN -> inFavour.plus(abstaining);
@@ -84,21 +95,24 @@ public record Measures(
             case AGAINST -> against;
             case TURNOUT -> Rational.of(cast.ballots());
             case PRESENT_OR_REPRESENTED -> Rational.of(cast.ballots() + eligible.represented());
+            case PRESENT -> Rational.of(present.voters());
+            case PRESENT_WEIGHT -> Rational.of(present.weight());
         };
     }
 
     BigInteger eligibleFor(QuorumBase base) {
         return switch (base) {
-            case CAST, FOR_ABSTAIN, FOR, AGAINST -> eligible.weight();
-            case TURNOUT, PRESENT_OR_REPRESENTED -> BigInteger.valueOf(eligible.voters());
+            case CAST, FOR_ABSTAIN, FOR, AGAINST, PRESENT_WEIGHT -> eligible.weight();
+            case TURNOUT, PRESENT_OR_REPRESENTED, PRESENT -> BigInteger.valueOf(eligible.voters());
         };
     }
 
-    BigInteger of(ApprovalBase base) {
+    BigInteger of(ApprovalBase base, Present present) {
         return switch (base) {
             case FOR_AGAINST -> inFavour.plus(against).wholeOrThrow();
             case CAST -> cast.weight();
             case ELIGIBLE -> eligible.weight();
+            case PRESENT_WEIGHT -> present.weight();
         };
     }
 }

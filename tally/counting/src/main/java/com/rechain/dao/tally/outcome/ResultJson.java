@@ -59,6 +59,12 @@ public final class ResultJson {
         if (rules.countsRepresented()) {
             electorate.put("represented", Long.toString(eligible.represented()));
         }
+        eligible.attendance()
+                .ifPresent(present ->
+                        electorate
+                                .putObject("present")
+                                .put("voters", Long.toString(present.voters()))
+                                .put("weight", present.weight().toString()));
         if (eligible.proxyBallots() > 0) {
             electorate.put("proxyBallots", Long.toString(eligible.proxyBallots()));
         }

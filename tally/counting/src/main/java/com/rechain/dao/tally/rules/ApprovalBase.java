@@ -9,5 +9,7 @@ public enum ApprovalBase implements Coded {
     /** All weight cast. */
     CAST,
     /** All weight that could have been cast. */
-    ELIGIBLE
+    ELIGIBLE,
+    /** All weight that attends the meeting in person or by proxy, whether it is cast or not. */
+    PRESENT_WEIGHT
 }

@@ -21,7 +21,7 @@ public record DelegationRule(long depth, @Nullable Threshold cap) {
     public static final DelegationRule DIRECT = new DelegationRule(1, null);
 
     static Optional<DelegationRule> read(ObjectReader reader) {
-        reader.only("depth", "cap");
+        reader.only("depth", "cap", "mostOwners");
         Optional<Long> depth = reader.whole("depth", 0, DEEPEST);
         if (!reader.has("cap")) {
             return depth.map(hands -> new DelegationRule(hands, null));

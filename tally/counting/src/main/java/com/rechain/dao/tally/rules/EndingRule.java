@@ -24,7 +24,7 @@ public record EndingRule(
     public static final EndingRule FIXED = new EndingRule(0, null, false);
 
     static Optional<EndingRule> read(ObjectReader reader) {
-        reader.only("extensionSeconds", "superQuorum", "early");
+        reader.only("extensionSeconds", "superQuorum", "early", "chair");
         Optional<Long> extension =
                 reader.has("extensionSeconds")
                         ? reader.whole("extensionSeconds", 0, LONGEST_EXTENSION)

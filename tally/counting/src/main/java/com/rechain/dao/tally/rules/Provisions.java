@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param leastBallots the number of secret ballots below which no total is decrypted
  * @param secondRound whether another vote fills the seats for which too few reach the thresholds;
  *     in JSON, it is a field of {@code method}
+ * @param chairEnds whether a chair can close and extend the vote; in JSON, {@code ending.chair}
+ * @param paper whether tellers can enter ballots after the end
+ * @param mostOwners how many members one delegate can represent, or 0 for any number; in JSON, it
+ *     is a field of {@code delegation}
  */
 public record Provisions(
         @Nullable VetoRule veto,
@@ -35,7 +39,10 @@ public record Provisions(
         @Nullable SecretProtocol secret,
         boolean oneMemberOneVote,
         long leastBallots,
-        boolean secondRound) {
+        boolean secondRound,
+        boolean chairEnds,
+        boolean paper,
+        long mostOwners) {
 
     /** The default values. */
     public static final Provisions USUAL =
@@ -64,7 +71,10 @@ public record Provisions(
                 secret,
                 false,
                 1,
-                false);
+                false,
+                false,
+                false,
+                0);
     }
 
     /** Provisions of a vote that is not secret. */
@@ -117,8 +127,17 @@ public record Provisions(
         if (!ending.equals(EndingRule.FIXED)) {
             ending.write(target.putObject("ending"));
         }
-        if (!delegation.equals(DelegationRule.DIRECT)) {
+        if (chairEnds) {
+            target.withObjectProperty("ending").put("chair", true);
+        }
+        if (!delegation.equals(DelegationRule.DIRECT) || mostOwners > 0) {
             delegation.write(target.putObject("delegation"));
+        }
+        if (mostOwners > 0) {
+            target.withObjectProperty("delegation").put("mostOwners", Long.toString(mostOwners));
+        }
+        if (paper) {
+            target.put("paper", true);
         }
         if (survey) {
             target.put("survey", true);

@@ -1,5 +1,6 @@
 package com.rechain.dao.tally.rules;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.json.ObjectReader;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class ProvisionsReader {
 
     private static final long MINUTES_OF_A_YEAR = 366L * 24 * 60;
+    private static final long MOST_OWNERS = 1_000;
 
     private final ObjectReader reader;
 
@@ -16,7 +18,7 @@ final class ProvisionsReader {
         this.reader = reader;
     }
 
-    Provisions read(Optional<ChangeOfVote> change, Optional<TieRule> ties, boolean secondRound) {
+    Provisions read(Optional<ChangeOfVote> change, Optional<TieRule> ties, JsonNode json) {
         return new Provisions(
                 part("veto", VetoRule::read),
                 part("defaultOption", DefaultOption::read),
@@ -32,7 +34,19 @@ final class ProvisionsReader {
                         : null,
                 flag("oneMemberOneVote"),
                 leastBallots(),
-                secondRound);
+                json.at("/method/secondRound").booleanValue(),
+                json.path("ending").has("chair")
+                        && reader.object("ending")
+                                .flatMap(ending -> ending.flag("chair"))
+                                .orElse(false),
+                flag("paper"),
+                json.path("delegation").has("mostOwners") ? mostOwners() : 0);
+    }
+
+    private long mostOwners() {
+        return reader.object("delegation")
+                .flatMap(delegation -> delegation.whole("mostOwners", 1, MOST_OWNERS))
+                .orElse(0L);
     }
 
     private long leastBallots() {

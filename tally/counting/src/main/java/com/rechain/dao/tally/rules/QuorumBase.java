@@ -21,5 +21,9 @@ public enum QuorumBase implements Coded {
      * Like {@link #TURNOUT}, but a voter without a ballot counts too if a delegate has cast any of
      * the voter's weight.
      */
-    PRESENT_OR_REPRESENTED
+    PRESENT_OR_REPRESENTED,
+    /** Voters who attend the meeting in person or by proxy, with a ballot or without. */
+    PRESENT,
+    /** The weight of those voters. */
+    PRESENT_WEIGHT
 }

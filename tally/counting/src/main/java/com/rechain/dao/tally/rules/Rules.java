@@ -181,7 +181,7 @@ public record Rules(
 
     private static ObjectNode complete(Rules base, ObjectNode given) {
         ObjectNode complete = base.toJson().put("edition", Edition.CURRENT.code());
-        if (given.has("secret")) {
+        if (given.has("secret") || given.path("paper").booleanValue()) {
             complete.put("visibility", Visibility.HIDDEN_UNTIL_CLOSE.code());
         }
         complete.setAll(given);
@@ -256,6 +256,33 @@ public record Rules(
     /** Whether the quorum counts voters whose weight a delegate has cast. */
     public boolean countsRepresented() {
         return quorum.base() == QuorumBase.PRESENT_OR_REPRESENTED;
+    }
+
+    /** Whether the quorum or the majority is of those who attend a meeting. */
+    public boolean countsPresent() {
+        return quorum.base() == QuorumBase.PRESENT
+                || quorum.base() == QuorumBase.PRESENT_WEIGHT
+                || (approval != null && approval.base() == ApprovalBase.PRESENT_WEIGHT);
+    }
+
+    /** Whether a chair can close and extend the vote. */
+    public boolean chairEnds() {
+        return provisions.chairEnds();
+    }
+
+    /** Whether tellers can enter ballots after the end. */
+    public boolean allowsPaper() {
+        return provisions.paper();
+    }
+
+    /** How many members one delegate can represent; 0 for any number. */
+    public long mostOwners() {
+        return provisions.mostOwners();
+    }
+
+    /** Whether the rules need the officers or the journal of a meeting. */
+    public boolean needsMeeting() {
+        return allowsPaper() || mostOwners() > 0 || countsPresent();
     }
 
     /** The seats of an election; 0 for any other vote. */

@@ -80,6 +80,8 @@ final class RulesConsistency {
             }
         } else if (base != QuorumBase.CAST
                 && base != QuorumBase.TURNOUT
+                && base != QuorumBase.PRESENT
+                && base != QuorumBase.PRESENT_WEIGHT
                 && base != QuorumBase.PRESENT_OR_REPRESENTED) {
             refuseBase("quorum.base", base, "CAST, TURNOUT or PRESENT_OR_REPRESENTED");
         }

@@ -37,6 +37,7 @@ final class RulesReader {
                 "secret",
                 "oneMemberOneVote",
                 "leastBallots",
+                "paper",
                 "edition");
         Optional<SystemName> system = reader.coded("system", SystemName.class);
         Optional<Method> method = system.flatMap(this::method);
@@ -52,9 +53,7 @@ final class RulesReader {
         Optional<ChangeOfVote> changeOfVote = reader.coded("changeOfVote", ChangeOfVote.class);
         Optional<Visibility> visibility = reader.coded("visibility", Visibility.class);
         Optional<TieRule> ties = reader.coded("ties", TieRule.class);
-        Provisions provisions =
-                new ProvisionsReader(reader)
-                        .read(changeOfVote, ties, json.at("/method/secondRound").booleanValue());
+        Provisions provisions = new ProvisionsReader(reader).read(changeOfVote, ties, json);
         Edition edition =
                 reader.has("edition")
                         ? reader.coded("edition", Edition.class).orElse(Edition.CURRENT)
@@ -68,7 +67,7 @@ final class RulesReader {
         if (!reader.faults().isEmpty()) {
             return new Parsed.Refused<>(reader.faults());
         }
-        return new Parsed.Accepted<>(
+        Rules rules =
                 new Rules(
                         system.orElseThrow(),
                         method.orElse(null),
@@ -79,7 +78,11 @@ final class RulesReader {
                         visibility.orElseThrow(),
                         ties.orElseThrow(),
                         provisions,
-                        edition));
+                        edition);
+        MeetingConsistency.check(rules, reader);
+        return reader.isFaultless()
+                ? new Parsed.Accepted<>(rules)
+                : new Parsed.Refused<>(reader.faults());
     }
 
     private Optional<Method> method(SystemName system) {

@@ -18,7 +18,8 @@ public record VetoRule(ApprovalBase base, Comparison comparison, Fraction fracti
         Optional<ApprovalBase> base = reader.coded("base", ApprovalBase.class);
         Optional<Comparison> comparison = reader.coded("comparison", Comparison.class);
         Optional<Fraction> fraction = Fraction.read(reader);
-        if (base.equals(Optional.of(ApprovalBase.FOR_AGAINST))) {
+        if (base.equals(Optional.of(ApprovalBase.FOR_AGAINST))
+                || base.equals(Optional.of(ApprovalBase.PRESENT_WEIGHT))) {
             reader.fault("base", "base-of-veto", "A veto is a share of CAST or ELIGIBLE.");
             return Optional.empty();
         }

@@ -12,7 +12,6 @@ import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.OptionTally;
 import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
-import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Bars;
@@ -81,7 +80,8 @@ public record Basic() implements VotingSystem, SecretSystem {
 
     @Override
     public Arithmetic quorum(Tally tally, Rules rules, Eligibility eligible) {
-        return Arithmetic.quorum(rules.quorum(), Measures.ofBasic((OptionTally) tally, eligible));
+        return Arithmetic.quorum(
+                rules.quorum(), Measures.ofBasic((OptionTally) tally, eligible), eligible);
     }
 
     @Override
@@ -92,15 +92,14 @@ public record Basic() implements VotingSystem, SecretSystem {
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
-        return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
+        return decide(((OptionTally) tally).sums(), rules, eligible);
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
-        OptionTally counted = (OptionTally) tally;
-        Measures measures = Measures.ofBasic(counted, eligible);
-        Bars bars = Bars.of(rules, measures);
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
+        Measures measures = Measures.ofSums(sums, eligible);
+        Bars bars = Bars.of(rules, measures, eligible);
         boolean tied =
                 measures.inFavour().signum() > 0 && measures.inFavour().equals(measures.against());
         boolean open = !bars.approved() || rules.edition() == Edition.FIRST;
@@ -114,8 +113,8 @@ public record Basic() implements VotingSystem, SecretSystem {
                 verdict == SUCCEEDED ? List.of(FOR) : List.of(),
                 tied ? List.of(FOR, AGAINST) : List.of(),
                 drawn,
-                counted.scores().stream().map(Rational::of).toList(),
-                counted.total(),
+                sums.scores(),
+                sums.cast(),
                 bars,
                 Trace.NONE);
     }

@@ -91,7 +91,7 @@ final class BudgetCount {
 
     private boolean isApproved(Rational support) {
         return support.signum() > 0
-                && Bars.of(rules, Measures.ofLeader(cast, support, eligible)).approved();
+                && Bars.of(rules, Measures.ofLeader(cast, support, eligible), eligible).approved();
     }
 
     List<Integer> funded() {

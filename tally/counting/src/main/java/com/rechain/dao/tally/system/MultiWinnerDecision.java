@@ -42,7 +42,7 @@ final class MultiWinnerDecision {
             Eligibility eligible,
             Trace trace) {
         Measures measures = Measures.ofLeader(cast, Rational.ZERO, eligible);
-        Arithmetic quorum = Arithmetic.quorum(rules.quorum(), measures);
+        Arithmetic quorum = Arithmetic.quorum(rules.quorum(), measures, eligible);
         List<Integer> drawn = TieResolution.draw(rules, chosen.tied(), chosen.open());
         List<Integer> winners = Stream.concat(chosen.winners().stream(), drawn.stream()).toList();
         Verdict verdict = verdict(rules, quorum, winners, chosen.tied());

@@ -5,7 +5,6 @@ import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.OptionTally;
 import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
-import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Bars;
@@ -60,22 +59,21 @@ public record Optimistic() implements VotingSystem, SecretSystem {
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
-        return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
+        return decide(((OptionTally) tally).sums(), rules, eligible);
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
-        OptionTally counted = (OptionTally) tally;
-        Arithmetic objection = quorum(tally, rules, eligible);
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
+        Arithmetic objection = Arithmetic.quorum(rules.quorum(), Measures.ofSums(sums, eligible));
         Verdict verdict = verdict(rules, objection);
         return new Decision(
                 verdict,
                 verdict == Verdict.SUCCEEDED ? List.of(Basic.FOR) : List.of(),
                 List.of(),
                 Optional.empty(),
-                counted.scores().stream().map(Rational::of).toList(),
-                counted.total(),
+                sums.scores(),
+                sums.cast(),
                 Bars.of(objection),
                 Trace.NONE);
     }

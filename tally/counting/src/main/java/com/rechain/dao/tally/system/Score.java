@@ -33,13 +33,16 @@ public record Score() implements VotingSystem, SecretSystem {
 
     @Override
     public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
+        return decide(sums((PatternTally) tally, options), rules, eligible);
+    }
+
+    static Sums sums(PatternTally tally, int options) {
         OptionSums sums = new OptionSums(options);
-        ((PatternTally) tally)
-                .forEachWeight((choice, weight) ->
-                        ((Choice.Points) choice)
-                                .points()
-                                .forEach((option, points) -> sums.add(option, weight, points)));
-        return decide(sums.of(tally.total(), BigInteger.ZERO), rules, eligible);
+        tally.forEachWeight((choice, weight) ->
+                ((Choice.Points) choice)
+                        .points()
+                        .forEach((option, points) -> sums.add(option, weight, points)));
+        return sums.of(tally.total(), BigInteger.ZERO);
     }
 
     @Override

@@ -25,6 +25,12 @@ public final class SealedDecision {
 
     /** Empty if the totals are to be decrypted. */
     public static Optional<Ruling> of(Rules rules, int options, Count cast, Eligibility eligible) {
+        return of(rules, options, cast, cast.ballots(), eligible);
+    }
+
+    /** The same for a vote in which only some of the ballots are {@code encrypted}. */
+    public static Optional<Ruling> of(
+            Rules rules, int options, Count cast, long encrypted, Eligibility eligible) {
         if (cast.isZero()) {
             Sums none =
                     new Sums(Collections.nCopies(options, BigInteger.ZERO), BigInteger.ZERO, cast);
@@ -36,12 +42,13 @@ public final class SealedDecision {
         Arithmetic quorum =
                 Arithmetic.quorum(
                         rules.quorum(),
-                        new Measures(all, all, Rational.ZERO, Rational.ZERO, cast, eligible));
+                        new Measures(all, all, Rational.ZERO, Rational.ZERO, cast, eligible),
+                        eligible);
         boolean isMissed =
                 !quorum.holds()
                         && rules.quorum().base() != QuorumBase.AGAINST
                         && !rules.provisions().survey();
-        if (!isMissed && cast.ballots() >= rules.provisions().leastBallots()) {
+        if (!isMissed && encrypted >= rules.provisions().leastBallots()) {
             return Optional.empty();
         }
         Verdict verdict = verdict(rules, quorum);

@@ -67,7 +67,7 @@ record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligibility 
                         Rational.of(sums.blank()),
                         sums.cast(),
                         eligible);
-        return hasSupport(candidate) && Bars.of(rules, measures).approved();
+        return hasSupport(candidate) && Bars.of(rules, measures, eligible).approved();
     }
 
     private boolean hasSupport(int candidate) {

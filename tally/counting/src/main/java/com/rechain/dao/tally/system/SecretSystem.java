@@ -1,9 +1,13 @@
 package com.rechain.dao.tally.system;
 
+import com.rechain.dao.tally.ballot.OptionTally;
+import com.rechain.dao.tally.ballot.PatternTally;
 import com.rechain.dao.tally.ballot.Sums;
+import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 
 /** A {@link SummedSystem} that also takes proxies and withdrawals. All of this library do. */
@@ -18,5 +22,15 @@ public interface SecretSystem extends SummedSystem {
     /** The system of a secret vote. */
     static SecretSystem of(Rules rules) {
         return (SecretSystem) VotingSystem.of(rules.system());
+    }
+
+    /** The sums of a tally of open ballots. */
+    static Sums sums(Rules rules, Tally tally, int options) {
+        if (tally instanceof OptionTally counted) {
+            return counted.sums();
+        }
+        return rules.method() instanceof Method.Scoring
+                ? Score.sums((PatternTally) tally, options)
+                : Approval.sums((PatternTally) tally, options);
     }
 }

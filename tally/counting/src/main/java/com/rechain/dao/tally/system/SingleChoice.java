@@ -50,14 +50,12 @@ public record SingleChoice() implements VotingSystem, SecretSystem {
     }
 
     @Override
-    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
-        return decide(OptionTally.of(sums), sums.options().size(), rules, eligible);
+    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
+        return decide(((OptionTally) tally).sums(), rules, eligible);
     }
 
     @Override
-    public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
-        OptionTally counted = (OptionTally) tally;
-        List<Rational> scores = counted.scores().stream().map(Rational::of).toList();
-        return SingleWinnerDecision.decide(scores, counted.total(), rules, eligible, Trace.NONE);
+    public Decision decide(Sums sums, Rules rules, Eligibility eligible) {
+        return SingleWinnerDecision.decide(sums.scores(), sums.cast(), rules, eligible, Trace.NONE);
     }
 }

@@ -57,7 +57,7 @@ final class SingleWinnerDecision {
             Eligibility eligible,
             Trace trace) {
         Rational best = leaders.isEmpty() ? Rational.ZERO : scores.get(leaders.getFirst() - 1);
-        Bars bars = Bars.of(rules, Measures.ofLeader(cast, best, eligible));
+        Bars bars = Bars.of(rules, Measures.ofLeader(cast, best, eligible), eligible);
         Optional<Integer> drawn = TieResolution.draw(rules, leaders);
         Optional<Integer> leader = leaders.size() == 1 ? Optional.of(leaders.getFirst()) : drawn;
         Verdict verdict = verdict(rules, bars, leaders, leader, scores.size());

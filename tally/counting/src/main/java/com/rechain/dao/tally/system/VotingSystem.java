@@ -129,7 +129,9 @@ public sealed interface VotingSystem
     /** Compares the participation with the quorum, and shows all numbers. */
     default Arithmetic quorum(Tally tally, Rules rules, Eligibility eligible) {
         return Arithmetic.quorum(
-                rules.quorum(), Measures.ofLeader(tally.total(), Rational.ZERO, eligible));
+                rules.quorum(),
+                Measures.ofLeader(tally.total(), Rational.ZERO, eligible),
+                eligible);
     }
 
     default Arithmetic quorum(Tally tally, Rules rules, Eligible eligible) {

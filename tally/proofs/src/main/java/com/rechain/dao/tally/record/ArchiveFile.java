@@ -1,6 +1,10 @@
 package com.rechain.dao.tally.record;
 
-/** The files in the archive of a vote. {@code docs/formats/archive.md} describes them. */
+import java.util.UUID;
+
+/**
+ * The files in the archive of a vote or a meeting. {@code docs/formats/archive.md} describes them.
+ */
 public enum ArchiveFile {
     VOTE("vote.json"),
     RESULT("result.json"),
@@ -20,7 +24,11 @@ public enum ArchiveFile {
     /** Present only in archives of secret votes: the receipts of replaced ballots. */
     REPLACED("replaced.jsonl"),
     /** See {@link ArchivePage}. */
-    PAGE("README.html");
+    PAGE("README.html"),
+    /** Marks the archive of a meeting. Only that has this and the following files. */
+    MEETING("meeting.json"),
+    JOURNAL("journal.jsonl"),
+    NOTES("notes.json");
 
     /** The field {@code format} of {@link #VOTE}. */
     public static final int FORMAT = 1;
@@ -34,6 +42,9 @@ public enum ArchiveFile {
      */
     public static final int INELIGIBLE_FORMAT = 3;
 
+    /** The format of a meeting, of its votes, and of any vote that a chair can end. */
+    public static final int MEETING_FORMAT = 4;
+
     private final String path;
 
     ArchiveFile(String path) {
@@ -42,5 +53,13 @@ public enum ArchiveFile {
 
     public String path() {
         return path;
+    }
+
+    /**
+     * The path of a vote's archive within that of its meeting. It has no folder, so that a browser
+     * can pick all unpacked files at once.
+     */
+    public static String ofVote(UUID proposalId) {
+        return proposalId + ".zip";
     }
 }

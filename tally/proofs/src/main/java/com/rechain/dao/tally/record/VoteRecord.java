@@ -1,5 +1,6 @@
 package com.rechain.dao.tally.record;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.json.CanonicalJson;
@@ -24,7 +25,15 @@ public final class VoteRecord {
         SECRET_TALLY,
         /** The label of a ballot: see {@link BallotLabel}. */
         BALLOT,
-        CANDIDATE_WITHDRAWN
+        CANDIDATE_WITHDRAWN,
+        ATTENDED,
+        PAPER,
+        /** This and the following kinds are logged under the id of a meeting. */
+        NOTICE,
+        OFFICERS,
+        AMENDED,
+        OPENED,
+        MINUTES
     }
 
     /** The field of {@link Kind#PUBLISHED} that promises a label for every ballot. */
@@ -50,6 +59,11 @@ public final class VoteRecord {
     public VoteRecord withAll(String name, List<String> values) {
         values.forEach(fields.putArray(name)::add);
         return this;
+    }
+
+    /** Adds an array, for the caller to fill. */
+    ArrayNode array(String name) {
+        return fields.putArray(name);
     }
 
     public Kind kind() {

@@ -1,0 +1,86 @@
+package com.rechain.dao.tally.meeting;
+
+import com.rechain.dao.tally.outcome.Present;
+import com.rechain.dao.tally.power.Carried;
+import com.rechain.dao.tally.power.Delegation;
+import com.rechain.dao.tally.power.Flow;
+import com.rechain.dao.tally.power.Hop;
+import com.rechain.dao.tally.power.Scope;
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * The members who are present or represented. Desk, projector, result and minutes all take their
+ * number from here.
+ *
+ * @param inPerson also holders without a vote of their own, whom {@code present} does not count
+ * @param represented absent members whose holder is there
+ */
+public record Attendance(List<UUID> inPerson, List<UUID> represented, Present present) {
+
+    public Attendance {
+        inPerson = sorted(inPerson);
+        represented = sorted(represented);
+    }
+
+    /**
+     * @param own the electorate's own weights; people without an entry are guests, and do not count
+     * @param there all who are in, or have a ballot
+     */
+    public static Attendance of(
+            Map<UUID, BigInteger> own, Collection<Flow> flows, Set<UUID> there) {
+        Set<UUID> inPerson = there.stream().filter(own::containsKey).collect(Collectors.toSet());
+        List<UUID> represented =
+                flows.stream()
+                        .filter(flow ->
+                                inPerson.contains(flow.targetId())
+                                        && flow.via().stream().noneMatch(inPerson::contains))
+                        .map(Flow::ownerId)
+                        .distinct()
+                        .toList();
+        long voters =
+                inPerson.stream()
+                        .filter(id -> own.getOrDefault(id, BigInteger.ZERO).signum() > 0)
+                        .count();
+        BigInteger weight =
+                Carried.by(own, flows, inPerson).values().stream()
+                        .reduce(BigInteger.ZERO, BigInteger::add);
+        return new Attendance(
+                List.copyOf(inPerson),
+                represented,
+                new Present(voters + represented.size(), weight));
+    }
+
+    /**
+     * The same between votes, when no flows are frozen.
+     *
+     * @param proxies from each giver to the holder
+     */
+    public static Attendance of(
+            Map<UUID, BigInteger> own, Map<UUID, UUID> proxies, Set<UUID> there) {
+        List<Flow> flows =
+                proxies.entrySet().stream()
+                        .map(proxy ->
+                                new Flow(
+                                        proxy.getKey(),
+                                        List.of(
+                                                new Hop(
+                                                        proxy.getValue(),
+                                                        new Scope.Space(),
+                                                        Delegation.WHOLE)),
+                                        own.getOrDefault(proxy.getKey(), BigInteger.ZERO)))
+                        .filter(flow -> flow.amount().signum() > 0)
+                        .toList();
+        return of(own, flows, there);
+    }
+
+    private static List<UUID> sorted(List<UUID> ids) {
+        return ids.stream().sorted(Comparator.comparing(UUID::toString)).toList();
+    }
+}

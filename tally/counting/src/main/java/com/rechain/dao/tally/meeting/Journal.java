@@ -1,0 +1,80 @@
+package com.rechain.dao.tally.meeting;
+
+import com.rechain.dao.tally.json.Sha256;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Tells who was in a meeting, and who held whose proxy, at any instant.
+ *
+ * @param lines in the order in which they were entered
+ */
+public record Journal(List<JournalLine> lines) {
+
+    public Journal {
+        lines = List.copyOf(lines);
+    }
+
+    public int size() {
+        return lines.size();
+    }
+
+    /** The journal as it was when it had so many lines. */
+    public Journal first(int size) {
+        return new Journal(lines.subList(0, size));
+    }
+
+    public Set<UUID> inAt(Instant instant) {
+        return inDuring(instant, instant);
+    }
+
+    /** The members who were in at any instant of a period, both ends included. */
+    public Set<UUID> inDuring(Instant from, Instant to) {
+        Set<UUID> in = new HashSet<>();
+        for (JournalLine line : until(to)) {
+            if (line.kind() == JournalLine.Kind.IN) {
+                in.add(line.memberId());
+            } else if (line.kind() == JournalLine.Kind.OUT && !line.effectiveAt().isAfter(from)) {
+                in.remove(line.memberId());
+            }
+        }
+        return in;
+    }
+
+    /** From each giver to the holder. Checking in ends one's own proxy. */
+    public Map<UUID, UUID> proxiesAt(Instant instant) {
+        Map<UUID, UUID> proxies = new HashMap<>();
+        for (JournalLine line : until(instant)) {
+            switch (line.kind()) {
+                case PROXY -> proxies.put(line.memberId(), Objects.requireNonNull(line.holderId()));
+                case IN, PROXY_ENDED -> proxies.remove(line.memberId());
+                case OUT -> {}
+            }
+        }
+        return proxies;
+    }
+
+    /** The file in the meeting's archive. */
+    public String text() {
+        return lines.stream().map(line -> line.canonical() + "\n").collect(Collectors.joining());
+    }
+
+    public String hash() {
+        return Sha256.hex(text());
+    }
+
+    private List<JournalLine> until(Instant last) {
+        return lines.stream()
+                .filter(line -> !line.effectiveAt().isAfter(last))
+                .sorted(Comparator.comparing(JournalLine::effectiveAt))
+                .toList();
+    }
+}
