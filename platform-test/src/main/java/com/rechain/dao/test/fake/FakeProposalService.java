@@ -27,6 +27,7 @@ public final class FakeProposalService extends FakeService {
     private final Map<String, Map<String, Object>> comments = new ConcurrentHashMap<>();
     private final Map<String, Object> mutes = new ConcurrentHashMap<>();
     private final FakeFileUses files = new FakeFileUses(this);
+    private final FakeMeetings meetings = new FakeMeetings(this);
 
     FakeProposalService(String secret) {
         super("proposals", secret);
@@ -95,6 +96,10 @@ public final class FakeProposalService extends FakeService {
 
     public void mute(UUID spaceId, UUID accountId) {
         mutes.put(accountId.toString(), Map.of("spaceId", spaceId, "accountId", accountId));
+    }
+
+    public FakeMeetings meetings() {
+        return meetings;
     }
 
     /** The files that texts refer to. */

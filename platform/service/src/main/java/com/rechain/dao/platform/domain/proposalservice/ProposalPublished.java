@@ -2,6 +2,7 @@ package com.rechain.dao.platform.domain.proposalservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -22,4 +23,5 @@ public record ProposalPublished(
         @Nullable String title,
         @Nullable Integer weightDecimals,
         @Nullable String bodyHash,
-        @Nullable String actionsHash) {}
+        @Nullable String actionsHash,
+        @Nullable MeetingPart meeting) {}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.domain.fileuse.FileUseRequest;
 import com.rechain.dao.platform.domain.fileuse.FileUseView;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.userservice.AccountInSpace;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import com.rechain.dao.platform.http.internal.InternalSecretHeaders;
@@ -61,6 +62,11 @@ public interface ProposalServiceApi {
     @Path("/v1/votes/waiting-with-amounts")
     ProposalNumbers waitingWithAmounts(@QueryParam("spaceId") UUID spaceId);
 
+    /** The titles of the unfinished meetings of a space whose rules name amounts of weight. */
+    @GET
+    @Path("/v1/meetings/waiting-with-amounts")
+    List<String> meetingsWithAmounts(@QueryParam("spaceId") UUID spaceId);
+
     /** The states of comments; unknown ones are missing. */
     @POST
     @Path("/v1/discussions/comments")
@@ -108,7 +114,8 @@ public interface ProposalServiceApi {
             @Nullable Instant startedAt,
             Instant endsAt,
             @Nullable Instant concludedAt,
-            @Nullable Instant canceledAt) {}
+            @Nullable Instant canceledAt,
+            @Nullable MeetingPart meeting) {}
 
     /**
      * A comment as it is now.

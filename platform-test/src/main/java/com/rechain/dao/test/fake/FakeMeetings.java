@@ -1,0 +1,75 @@
+package com.rechain.dao.test.fake;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+
+/** The meetings of {@link FakeProposalService}, and their internal routes. */
+public final class FakeMeetings {
+
+    private final Map<UUID, FakeMeeting> meetings = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> withAmounts = new ConcurrentHashMap<>();
+    private final FakeProposalService service;
+
+    FakeMeetings(FakeProposalService service) {
+        this.service = service;
+        service.on(
+                "GET /internal/v1/meetings/waiting-with-amounts",
+                request -> withAmounts.getOrDefault(request.query("spaceId", ""), List.of()));
+        on("GET", "", (meeting, _) -> meeting.json());
+        on(
+                "GET",
+                "/calendar",
+                (meeting, _) ->
+                        "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nUID:%s\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n"
+                                .formatted(meeting.id()));
+        on("POST", "/votes", FakeMeeting::opened);
+        on("POST", "/results", FakeMeeting::decided);
+        on("POST", "/extend", FakeMeeting::extended);
+        on("POST", "/end", (meeting, act) -> meeting.entered("ENDED", act));
+        on("POST", "/finish", (meeting, act) -> meeting.entered("FINISHED", act));
+    }
+
+    /** A meeting without items that began a minute ago, a day after its notice. It allows paper. */
+    public FakeMeeting notice(
+            UUID spaceId, String form, UUID chair, UUID secretary, UUID... tellers) {
+        FakeMeeting meeting =
+                new FakeMeeting(
+                        service,
+                        spaceId,
+                        form,
+                        FakeService.JSON.valueToTree(
+                                Map.of(
+                                        "chairId",
+                                        chair,
+                                        "secretaryId",
+                                        secretary,
+                                        "tellerIds",
+                                        List.of(tellers))));
+        meetings.put(meeting.id(), meeting);
+        return meeting;
+    }
+
+    /** Adds a meeting that depends on the decimals of its space. */
+    public void waitsWithAmounts(UUID spaceId, String title) {
+        withAmounts.put(spaceId.toString(), List.of(title));
+    }
+
+    private void on(String method, String path, BiFunction<FakeMeeting, JsonNode, Object> route) {
+        service.on(
+                method + " /internal/v1/meetings/([0-9a-f-]{36})" + path,
+                request -> {
+                    FakeMeeting meeting = meetings.get(request.id(1));
+                    if (meeting == null) {
+                        return FakeService.NOT_FOUND;
+                    }
+                    synchronized (meeting) {
+                        Object answer = route.apply(meeting, request.json());
+                        return answer instanceof JsonNode json ? json.toString() : answer;
+                    }
+                });
+    }
+}

@@ -1,0 +1,62 @@
+package com.rechain.dao.platform.domain.meeting;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** A whole new text for an item. Its vote has that title and body, and is for or against. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record MeetingAmendment(
+        UUID id,
+        UUID moverId,
+        Instant movedAt,
+        AmendmentState state,
+        @Schema(description = "The hash of the text that it changes.") String baseHash,
+        MeetingText text,
+        MeetingRules voting,
+        @Schema(description = "Why the chair has refused it.") @Nullable String reason,
+        List<MeetingVote> votes) {
+
+    /** How far an amendment has come. */
+    public enum AmendmentState {
+        PROPOSED,
+        ADMITTED,
+        VOTING,
+        /** By its vote, or by the chair without objection. */
+        ADOPTED,
+        /** By its vote. */
+        REJECTED,
+        /** By the chair. */
+        REFUSED,
+        /** Another amendment was adopted, so this one must be reworded. */
+        OUTDATED,
+        WITHDRAWN;
+
+        /** Whether it waits for its mover or for the chair. */
+        public boolean waits() {
+            return this == PROPOSED || this == ADMITTED || this == OUTDATED;
+        }
+    }
+
+    public MeetingAmendment withState(AmendmentState next) {
+        return new MeetingAmendment(
+                id, moverId, movedAt, next, baseHash, text, voting, reason, votes);
+    }
+
+    public MeetingAmendment refused(String why) {
+        return new MeetingAmendment(
+                id, moverId, movedAt, AmendmentState.REFUSED, baseHash, text, voting, why, votes);
+    }
+
+    public MeetingAmendment withText(String base, MeetingText next) {
+        return new MeetingAmendment(id, moverId, movedAt, state, base, next, voting, reason, votes);
+    }
+
+    public MeetingAmendment withVotes(List<MeetingVote> next) {
+        return new MeetingAmendment(
+                id, moverId, movedAt, state, baseHash, text, voting, reason, next);
+    }
+}

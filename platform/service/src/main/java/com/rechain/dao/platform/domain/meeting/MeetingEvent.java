@@ -1,0 +1,26 @@
+package com.rechain.dao.platform.domain.meeting;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.time.Instant;
+import java.util.UUID;
+
+/** The payload of every event about a meeting. Consumers ask proposal-service for the rest. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record MeetingEvent(
+        UUID meetingId,
+        UUID spaceId,
+        String title,
+        MeetingForm form,
+        Instant startsAt,
+        Instant endsAt,
+        long version,
+        Instant at) {
+
+    public static final String NOTICED = "meeting.noticed.v1";
+    public static final String EXTENDED = "meeting.extended.v1";
+    public static final String CANCELED = "meeting.canceled.v1";
+    public static final String FINISHED = "meeting.finished.v1";
+
+    /** Any other change after the notice. */
+    public static final String CHANGED = "meeting.changed.v1";
+}

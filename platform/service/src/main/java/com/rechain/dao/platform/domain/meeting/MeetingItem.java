@@ -1,0 +1,57 @@
+package com.rechain.dao.platform.domain.meeting;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** A point of the agenda: a motion, an election or a heading. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record MeetingItem(
+        UUID id,
+        MeetingText text,
+        @Schema(description = "The text before the first adopted amendment, if there is one.")
+                @Nullable MeetingText original,
+        @Schema(description = "Null for a heading.") @Nullable MeetingRules voting,
+        @Schema(description = "False if it was added after the notice.") boolean inNotice,
+        @Schema(description = "For the minutes.") String note,
+        List<MeetingAmendment> amendments,
+        List<MeetingVote> votes) {
+
+    /** The text with which it came on the agenda. */
+    public MeetingText firstText() {
+        return original == null ? text : original;
+    }
+
+    /** The votes on its amendments, and then its own. */
+    public Stream<MeetingVote> allVotes() {
+        return Stream.concat(
+                amendments.stream().flatMap(amendment -> amendment.votes().stream()),
+                votes.stream());
+    }
+
+    /** Whether this is the id of the item, or of one of its amendments or votes. */
+    public boolean covers(UUID subjectId) {
+        return id.equals(subjectId)
+                || amendments.stream().anyMatch(amendment -> amendment.id().equals(subjectId))
+                || allVotes().anyMatch(vote -> vote.proposalId().equals(subjectId));
+    }
+
+    public MeetingItem amendedTo(MeetingText next) {
+        return new MeetingItem(id, next, firstText(), voting, inNotice, note, amendments, votes);
+    }
+
+    public MeetingItem withNote(String next) {
+        return new MeetingItem(id, text, original, voting, inNotice, next, amendments, votes);
+    }
+
+    public MeetingItem withAmendments(List<MeetingAmendment> next) {
+        return new MeetingItem(id, text, original, voting, inNotice, note, next, votes);
+    }
+
+    public MeetingItem withVotes(List<MeetingVote> next) {
+        return new MeetingItem(id, text, original, voting, inNotice, note, amendments, next);
+    }
+}

@@ -1,0 +1,15 @@
+package com.rechain.dao.platform.domain.meeting;
+
+/** How far a meeting has come. */
+public enum MeetingState {
+    /** Only admins see it. */
+    DRAFT,
+    /** The notice is sent. The meeting lies ahead, or is under way. */
+    NOTICED,
+    /** Officers can still write notes, and enter votes that were held on paper. */
+    ENDED,
+    /** The minutes are finished. */
+    FINISHED,
+    /** It was called off. */
+    CANCELED
+}

@@ -1,0 +1,32 @@
+package com.rechain.dao.platform.domain.meeting;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.time.Instant;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** An entry in the history of a meeting. voting-service writes the public log from these. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record MeetingStep(
+        StepKind kind,
+        Instant at,
+        @Schema(description = "Null if a vote has adopted an amendment.") @Nullable UUID by,
+        @Schema(description = "The added item, the adopted amendment or the opened proposal.")
+                @Nullable UUID subjectId,
+        @Schema(description = "The officers from this step on, if it names them.")
+                @Nullable MeetingOfficers officers) {
+
+    /** The kinds of steps. */
+    public enum StepKind {
+        NOTICE,
+        OFFICERS,
+        ITEM_ADDED,
+        AMENDED,
+        OPENED,
+        EXTENDED,
+        ENDED,
+        FINISHED,
+        CANCELED
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * A general meeting as proposal-service tells of it, to people and to other services alike. Start
+ * at {@link com.rechain.dao.platform.domain.meeting.Meeting}.
+ */
+@NullMarked
+package com.rechain.dao.platform.domain.meeting;
+
+import org.jspecify.annotations.NullMarked;
