@@ -23,6 +23,15 @@ public enum ProposalProblem implements ProblemType {
     SPACE_LIMIT_REACHED(409, "The space has reached one of its limits"),
     DISCUSSION_CLOSED(409, "The discussion of the proposal is closed"),
     MUTED(403, "You may not comment in this space for a time"),
+    MEETING_STATE(409, "The state of the meeting does not allow this"),
+    MEETING_FULL(409, "The meeting has reached one of its limits"),
+    TEXT_CHANGED(409, "The text has changed since you read it"),
+    AMENDMENT_UNDECIDED(409, "An amendment must be decided first"),
+    AMENDMENT_DECIDED(409, "The amendment is no longer open"),
+    TOO_MANY_AMENDMENTS(409, "You have reached the limit of amendments"),
+    ITEM_VOTED(409, "The item has been put to the vote"),
+    VOTE_UNDECIDED(409, "A vote of the meeting has no result yet"),
+    NO_SECOND_ROUND(409, "The result does not call for a second round"),
     MEMBERSHIP_UNKNOWN(503, "Your membership cannot be checked at the moment");
 
     private static final Duration SOON = Duration.ofSeconds(1);

@@ -10,6 +10,9 @@
  * ({@link com.rechain.dao.proposal.proposal.lifecycle.voting.VotingEventHandler}). After a success,
  * {@link com.rechain.dao.proposal.proposal.execution.ExecutionScheduler} carries out the actions.
  *
+ * <p>A general meeting ({@link com.rechain.dao.proposal.meeting}) publishes a proposal for each of
+ * its votes.
+ *
  * <p>One function decides the state of a proposal at an instant: {@link
  * com.rechain.dao.proposal.proposal.state.ProposalState#at}. Reads come from the replica: single
  * proposals ({@link com.rechain.dao.proposal.search.ProposalReads}), lists ({@link

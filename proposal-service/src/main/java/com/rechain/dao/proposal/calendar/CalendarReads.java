@@ -1,5 +1,6 @@
 package com.rechain.dao.proposal.calendar;
 
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
@@ -19,8 +20,14 @@ public class CalendarReads {
     private static final String READ =
             """
             SELECT id, title, starts_at, ends_at, status = 'CANCELED', updated_at, version FROM proposal
-            WHERE space_id = ? AND ends_at >= ? AND published_at IS NOT NULL AND starts_at IS NOT NULL
+            WHERE space_id = ? AND ends_at >= ? AND published_at IS NOT NULL AND starts_at IS NOT NULL AND meeting IS NULL
             ORDER BY ends_at DESC, id DESC LIMIT ?\
+            """;
+
+    private static final String MEETINGS =
+            """
+            SELECT id, title, starts_at, ends_at, state = 'CANCELED', updated_at, version, place, form FROM meeting
+            WHERE space_id = ? AND state <> 'DRAFT' AND ends_at >= ? ORDER BY id DESC LIMIT ?\
             """;
 
     private final ReplicaReads reads;
@@ -36,6 +43,19 @@ public class CalendarReads {
                 Sql.of(READ)
                         .with(spaceId, clock.instant().minus(PAST), MAX_VOTES)
                         .list(connection, CalendarReads::vote));
+    }
+
+    List<CalendarMeeting> meetings(UUID spaceId) {
+        return reads.read(connection ->
+                Sql.of(MEETINGS)
+                        .with(spaceId, clock.instant().minus(PAST), MAX_VOTES)
+                        .list(
+                                connection,
+                                row ->
+                                        new CalendarMeeting(
+                                                vote(row),
+                                                row.getString(8),
+                                                MeetingForm.valueOf(row.getString(9)))));
     }
 
     private static CalendarVote vote(ResultSet row) throws SQLException {

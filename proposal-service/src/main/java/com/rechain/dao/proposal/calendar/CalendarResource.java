@@ -172,7 +172,12 @@ public class CalendarResource {
 
     private Response calendar(SpaceReference space, @Nullable String ifNoneMatch) {
         byte[] text =
-                CalendarText.of(space.name(), votes.votes(space.id()), publicUrl).getBytes(UTF_8);
+                CalendarText.of(
+                                space.name(),
+                                votes.votes(space.id()),
+                                votes.meetings(space.id()),
+                                publicUrl)
+                        .getBytes(UTF_8);
         String etag = Etags.of(text);
         Response.ResponseBuilder response =
                 IfNoneMatch.names(ifNoneMatch, etag)

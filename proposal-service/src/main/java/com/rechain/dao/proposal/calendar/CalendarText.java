@@ -2,13 +2,15 @@ package com.rechain.dao.proposal.calendar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** Writes votes as an iCalendar object (RFC 5545). */
-final class CalendarText {
+/** Writes votes and meetings as an iCalendar object (RFC 5545). */
+public final class CalendarText {
     // Of a line, in bytes, without its end.
     private static final int LONGEST_LINE = 75;
     private static final DateTimeFormatter TIME =
@@ -16,24 +18,39 @@ final class CalendarText {
 
     private final StringBuilder text = new StringBuilder();
 
-    private CalendarText() {}
+    private CalendarText() {
+        line("BEGIN", "VCALENDAR");
+        line("VERSION", "2.0");
+        line("PRODID", "-//REChain DAO//Votes//EN");
+    }
+
+    /** One meeting after its notice, to import into a calendar. */
+    public static String of(Meeting meeting, String publicUrl) {
+        CalendarText calendar = new CalendarText();
+        calendar.meeting(CalendarMeeting.of(meeting), publicUrl.replaceAll("/+$", ""));
+        calendar.line("END", "VCALENDAR");
+        return calendar.text.toString();
+    }
 
     /**
      * The calendar of a space with this name.
      *
      * @param publicUrl where people reach the web app, without a slash at the end
      */
-    static String of(String space, List<CalendarVote> votes, String publicUrl) {
+    static String of(
+            String space,
+            List<CalendarVote> votes,
+            List<CalendarMeeting> meetings,
+            String publicUrl) {
         CalendarText calendar = new CalendarText();
-        calendar.line("BEGIN", "VCALENDAR");
-        calendar.line("VERSION", "2.0");
-        calendar.line("PRODID", "-//REChain DAO//Votes//EN");
+
         // Most apps know only the older name of this property.
         calendar.line("NAME", escaped(space));
         calendar.line("X-WR-CALNAME", escaped(space));
         calendar.line("REFRESH-INTERVAL;VALUE=DURATION", "PT1H");
         calendar.timeZone();
-        votes.forEach(vote -> calendar.vote(vote, publicUrl + "/p/" + vote.proposalId()));
+        votes.forEach(vote -> calendar.vote(vote, publicUrl + "/p/" + vote.id()));
+        meetings.forEach(meeting -> calendar.meeting(meeting, publicUrl));
         calendar.line("END", "VCALENDAR");
         return calendar.text.toString();
     }
@@ -51,8 +68,24 @@ final class CalendarText {
     }
 
     private void vote(CalendarVote vote, String url) {
+        begin(vote, url);
+        // A vote that lasts for days does not make a person busy.
+        line("TRANSP", "TRANSPARENT");
+        line("END", "VEVENT");
+    }
+
+    private void meeting(CalendarMeeting meeting, String publicUrl) {
+        begin(meeting.entry(), publicUrl + "/m/" + meeting.entry().id());
+        if (meeting.place() != null) {
+            line("LOCATION", escaped(meeting.place()));
+        }
+        line("TRANSP", meeting.form() == MeetingForm.POSTAL ? "TRANSPARENT" : "OPAQUE");
+        line("END", "VEVENT");
+    }
+
+    private void begin(CalendarVote vote, String url) {
         line("BEGIN", "VEVENT");
-        line("UID", vote.proposalId().toString());
+        line("UID", vote.id().toString());
         line("DTSTAMP", time(vote.updatedAt()));
         line("LAST-MODIFIED", time(vote.updatedAt()));
         line("SEQUENCE", Long.toString(vote.version()));
@@ -63,9 +96,6 @@ final class CalendarText {
         // Some apps do not show the URL.
         line("DESCRIPTION", escaped(url));
         line("STATUS", vote.canceled() ? "CANCELLED" : "CONFIRMED");
-        // A vote that lasts for days does not make a person busy.
-        line("TRANSP", "TRANSPARENT");
-        line("END", "VEVENT");
     }
 
     private static String time(Instant instant) {

@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * A vote in a calendar.
+ * A vote in a calendar, or the part that a meeting has in common with one.
  *
  * @param version rises with each change, so that calendar apps replace what they have
  */
 record CalendarVote(
-        UUID proposalId,
+        UUID id,
         String title,
         Instant startsAt,
         Instant endsAt,

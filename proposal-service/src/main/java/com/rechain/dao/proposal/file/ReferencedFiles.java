@@ -12,9 +12,11 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -41,13 +43,21 @@ public class ReferencedFiles {
                 JOIN proposal p ON p.id = o.proposal_id
                 LEFT JOIN comment c ON c.id = o.subject_id
                 WHERE o.file_hash = r.file_hash AND o.subject_id <> r.subject_id
-                  AND p.space_id = ? AND p.status <> 'DRAFT' AND c.hidden_at IS NULL AND c.deleted_at IS NULL)\
+                  AND p.space_id = ? AND p.status <> 'DRAFT' AND c.hidden_at IS NULL AND c.deleted_at IS NULL)
+            AND NOT EXISTS (
+                SELECT 1 FROM meeting_file f JOIN meeting m ON m.id = f.meeting_id
+                WHERE f.file_hash = r.file_hash AND m.space_id = ? AND m.state <> 'DRAFT')\
             """;
     private static final String PUBLISHED =
             """
             SELECT p.id FROM file_reference r JOIN proposal p ON p.id = r.proposal_id
             WHERE r.file_hash = ? AND r.subject_id = r.proposal_id AND p.space_id = ? AND p.status <> 'DRAFT'\
             """;
+
+    private static final String ADD_TO_MEETING =
+            "INSERT IGNORE INTO meeting_file (meeting_id, file_hash) VALUES ";
+    private static final String IN_MEETINGS =
+            "SELECT DISTINCT file_hash FROM meeting_file WHERE file_hash IN ";
 
     private final Primary primary;
 
@@ -81,6 +91,17 @@ public class ReferencedFiles {
         return added;
     }
 
+    /** Adds the files in the texts of a meeting, which must be new or locked. */
+    @Transactional(TxType.MANDATORY)
+    public void addToMeeting(UUID meetingId, String texts) {
+        Collection<FileKey> files = FileReferences.in(texts);
+        if (!files.isEmpty()) {
+            primary.call(
+                    Sql.of(ADD_TO_MEETING).rows(files, file -> Sql.row(meetingId, file.hash()))
+                            ::update);
+        }
+    }
+
     /** Removes the references of a comment whose texts were erased. */
     @Transactional(TxType.MANDATORY)
     public void forget(UUID proposalId, UUID commentId) {
@@ -96,7 +117,7 @@ public class ReferencedFiles {
     public List<String> onlyOf(UUID spaceId, UUID proposalId, UUID commentId) {
         return primary.call(connection ->
                 Sql.of(ONLY_OF)
-                        .with(proposalId, commentId, spaceId)
+                        .with(proposalId, commentId, spaceId, spaceId)
                         .list(connection, row -> row.getString(1)));
     }
 
@@ -110,7 +131,17 @@ public class ReferencedFiles {
 
     /** Those of the requested files that are in use. */
     FileUseView among(FileUseRequest request) {
-        return primary.call(connection -> FileUseView.of(connection, request));
+        return primary.call(connection -> {
+            Set<String> used = new TreeSet<>(FileUseView.of(connection, request).used());
+            List<String> keys = request.keys();
+            if (!keys.isEmpty()) {
+                used.addAll(
+                        Sql.of(IN_MEETINGS)
+                                .add(Sql.marks(keys.size()), keys.toArray())
+                                .list(connection, row -> row.getString(1)));
+            }
+            return new FileUseView(List.copyOf(used));
+        });
     }
 
     private static List<String> of(Connection connection, UUID proposalId, UUID subjectId)

@@ -143,7 +143,7 @@ public abstract class PreparedProposal {
     }
 
     /** Freezes the rules, the actions and {@code agreed}. The vote begins at {@code start}. */
-    public void publish(Rules frozen, FrozenSettings agreed, Instant start, Instant now) {
+    public void publish(Rules frozen, @Nullable FrozenSettings agreed, Instant start, Instant now) {
         freeze(frozen, agreed, now);
         open(start, now);
     }
@@ -174,7 +174,7 @@ public abstract class PreparedProposal {
         updatedAt = now;
     }
 
-    private void freeze(Rules frozen, FrozenSettings agreed, Instant now) {
+    private void freeze(Rules frozen, @Nullable FrozenSettings agreed, Instant now) {
         require(ProposalStatus.DRAFT);
         wording = wording.under(frozen.canonical());
         rulesHash = frozen.hash();

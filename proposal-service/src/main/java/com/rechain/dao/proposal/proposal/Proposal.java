@@ -1,5 +1,6 @@
 package com.rechain.dao.proposal.proposal;
 
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
 import com.rechain.dao.proposal.proposal.content.Runoff;
 import com.rechain.dao.proposal.proposal.content.Wording;
@@ -71,6 +72,10 @@ public class Proposal extends PreparedProposal {
     /** As {@link Withdrawals} stores them. */
     private @Nullable String withdrawn;
 
+    /** As {@link MeetingColumn} stores it. */
+    @Column(updatable = false)
+    private @Nullable String meeting;
+
     /** For Hibernate only. */
     protected Proposal() {}
 
@@ -84,6 +89,14 @@ public class Proposal extends PreparedProposal {
     /** A new draft, at version 0. */
     public static Proposal draft(Identity identity, Wording wording, Instant now) {
         return new Proposal(identity, wording, now);
+    }
+
+    /** The draft of a vote of a meeting. It must be published in the same transaction. */
+    public static Proposal ofMeeting(
+            Identity identity, Wording wording, MeetingPart part, Instant now) {
+        Proposal vote = new Proposal(identity, wording, now);
+        vote.meeting = MeetingColumn.stored(part);
+        return vote;
     }
 
     /** The draft of the runoff after this proposal. The two are linked to each other. */
@@ -261,5 +274,9 @@ public class Proposal extends PreparedProposal {
 
     public Withdrawals withdrawals() {
         return Withdrawals.parse(withdrawn);
+    }
+
+    public @Nullable MeetingPart meeting() {
+        return MeetingColumn.parse(meeting);
     }
 }

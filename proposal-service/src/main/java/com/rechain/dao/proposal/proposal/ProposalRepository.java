@@ -57,7 +57,7 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
     private static final String COUNT_UNDECIDED =
             """
             SELECT COUNT(*) FROM proposal p
-            WHERE p.author_id = :author AND p.space_id = :space AND p.status IN ('SIGNING', 'PUBLISHED')\
+            WHERE p.author_id = :author AND p.space_id = :space AND p.meeting IS NULL AND p.status IN ('SIGNING', 'PUBLISHED')\
             """;
     private static final String COUNT_UNDECIDED_IN_SPACE =
             """
@@ -67,7 +67,7 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
     private static final String COUNT_PUBLISHED_SINCE =
             """
             SELECT COUNT(*) FROM proposal p
-            WHERE p.author_id = :author AND p.listed_at > :since AND p.space_id = :space AND p.status <> 'DRAFT'\
+            WHERE p.author_id = :author AND p.listed_at > :since AND p.space_id = :space AND p.status <> 'DRAFT' AND p.meeting IS NULL\
             """;
     private static final String SIGN =
             """

@@ -1,5 +1,6 @@
 package com.rechain.dao.proposal.proposal;
 
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
@@ -26,7 +27,8 @@ public record ProposalRow(
         @Nullable MovedEnd movedEnd,
         RunoffLinks links,
         Withdrawals withdrawals,
-        WeightScale scale) {
+        WeightScale scale,
+        @Nullable MeetingPart meeting) {
 
     /** The fields of {@code proposal}. Flush its changes first, or the version is old. */
     public static ProposalRow of(Proposal proposal) {
@@ -42,7 +44,8 @@ public record ProposalRow(
                 proposal.movedEnd(),
                 proposal.links(),
                 proposal.withdrawals(),
-                proposal.scale());
+                proposal.scale(),
+                proposal.meeting());
     }
 
     public UUID id() {

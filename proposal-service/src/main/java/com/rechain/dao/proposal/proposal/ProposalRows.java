@@ -55,7 +55,8 @@ public final class ProposalRows {
                         Columns.idOrNull(row, "runoff_of"),
                         Columns.idOrNull(row, "runoff_proposal_id")),
                 Withdrawals.parse(row.getString("withdrawn")),
-                WeightScale.read(row));
+                WeightScale.read(row),
+                MeetingColumn.read(row));
     }
 
     /** The fields that decide the state. The query result needs only their columns. */

@@ -50,7 +50,7 @@ class CalendarTextTest {
 
     @Test
     void aCalendarWithoutVotesHasAComponent() {
-        assertThat(CalendarText.of("Harbour", List.of(), "https://dao.example"))
+        assertThat(CalendarText.of("Harbour", List.of(), List.of(), "https://dao.example"))
                 .endsWith("\r\nEND:VTIMEZONE\r\nEND:VCALENDAR\r\n");
     }
 
@@ -77,7 +77,7 @@ class CalendarTextTest {
     }
 
     private static String calendar(CalendarVote vote) {
-        return CalendarText.of("Harbour", List.of(vote), "https://dao.example");
+        return CalendarText.of("Harbour", List.of(vote), List.of(), "https://dao.example");
     }
 
     private static CalendarVote vote(String title, boolean canceled) {

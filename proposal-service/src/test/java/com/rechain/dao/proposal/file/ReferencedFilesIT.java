@@ -12,6 +12,7 @@ import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.file.FileKey;
+import com.rechain.dao.proposal.meeting.Club;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -64,6 +65,21 @@ class ReferencedFilesIT {
         edits(Map.of("actions", List.of(Map.of("kind", "MANUAL", "description", description))));
 
         assertThat(used(picture, document)).containsExactlyInAnyOrder(picture, document);
+    }
+
+    @Test
+    void aMeetingKeepsTheFilesOfItsItemsUntilItIsDiscarded() {
+        Club club =
+                new Club(users.aSpace())
+                        .with(
+                                "items",
+                                List.of(Map.of("title", "Accounts", "body", linked(document))))
+                        .drafted();
+        assertThat(used(document)).containsExactly(document);
+
+        as(club.admin).delete(club.path()).then().statusCode(204);
+
+        assertThat(used(document)).isEmpty();
     }
 
     @Test

@@ -45,6 +45,7 @@ class PersonColumnsIT {
                     // What others can read stays, without a name.
                     "comment.author_id",
                     "comment_report.reporter_id",
+                    "meeting_person.user_id",
                     "moderation_entry.user_id",
                     "proposal.author_id",
                     "proposal_author.author_id",

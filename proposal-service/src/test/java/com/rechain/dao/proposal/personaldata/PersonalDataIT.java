@@ -15,6 +15,7 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.FakeServiceEvents;
+import com.rechain.dao.proposal.meeting.Club;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -101,6 +102,25 @@ class PersonalDataIT {
         assertThat(data.getList("moderation.commentId")).containsExactly(mine.toString());
         assertThat(data.getList("signatures.proposalId")).containsExactly(published.toString());
         assertThat(data.getList("calendars.spaceId")).containsExactly(space.id().toString());
+    }
+
+    @Test
+    void myOfficesAmendmentsAndExclusionsAreThere() {
+        Club club = new Club(users.aSpace()).noticed();
+        club.amend("The fee is 50.");
+        String vote =
+                club.open(Club.ELECTION, Map.of("excluded", List.of(club.member)))
+                        .statusCode(200)
+                        .extract()
+                        .path("publication.proposalId");
+
+        JsonPath data = data(club.member);
+
+        assertThat(data.getList("meetings[0].amendments.text.body"))
+                .containsExactly("The fee is 50.");
+        assertThat(data.getList("meetings[0].excludedFrom")).containsExactly(vote);
+        assertThat(data.getList("meetings.chair")).containsExactly(false);
+        assertThat(data(club.chair).getList("meetings.chair")).containsExactly(true);
     }
 
     @Test

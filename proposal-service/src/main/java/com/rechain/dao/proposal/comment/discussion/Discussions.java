@@ -52,6 +52,11 @@ public class Discussions {
                     ProposalProblem.DISCUSSION_CLOSED.with(
                             "Moderators have closed this discussion: " + discussion.reason()));
         }
+        return refusalIfMuted(spaceId, userId);
+    }
+
+    /** The problem if moderators have muted the member. */
+    public Optional<Problem> refusalIfMuted(UUID spaceId, UUID userId) {
         return muted.until(spaceId, userId)
                 .map(until ->
                         ProposalProblem.MUTED

@@ -2,6 +2,7 @@ package com.rechain.dao.proposal.proposal.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.proposal.proposal.Cancellation;
 import com.rechain.dao.proposal.proposal.MovedEnd;
 import com.rechain.dao.proposal.proposal.Proposal;
@@ -106,6 +107,9 @@ public record ProposalView(
                         description =
                                 "The runoff that followed this proposal, after a tie or without a majority.")
                 @Nullable UUID runoffProposalId,
+        @Schema(description = "Its place in a meeting. Missing in other proposals.")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable MeetingPart meeting,
         @Schema(description = "Counts the wordings, from 1.") int revision,
         @Schema(description = "Counts the changes, from 0.") long version) {
 
@@ -152,6 +156,7 @@ public record ProposalView(
                 row.enactment().veto(),
                 row.links().runoffOf(),
                 row.links().runoffProposalId(),
+                row.meeting(),
                 row.revisions().revision(),
                 row.revisions().version());
     }

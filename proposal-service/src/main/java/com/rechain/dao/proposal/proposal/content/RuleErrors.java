@@ -28,4 +28,12 @@ public final class RuleErrors {
                 "runoff",
                 "A runoff has fewer options, and these rules do not work with fewer options. Choose another rule for ties.");
     }
+
+    /** The error of rules that work only in a meeting. */
+    public static FieldError meetingNeeded() {
+        return new FieldError(
+                FIELD,
+                "meeting-only",
+                "Only a meeting has paper, delegation.mostOwners and the bases PRESENT and PRESENT_WEIGHT. Leave them out.");
+    }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContentCheck {
     /** The choices of a basic vote. */
-    static final List<String> BASIC_CHOICES = List.of("For", "Against", "Abstain");
+    public static final List<String> BASIC_CHOICES = List.of("For", "Against", "Abstain");
 
     /** The choices of a basic vote with a veto rule. */
     static final List<String> VETO_CHOICES = List.of("For", "Against", "Abstain", "Veto");
@@ -50,7 +50,7 @@ public final class ContentCheck {
     }
 
     /** The result of the check. */
-    sealed interface Verdict {
+    public sealed interface Verdict {
         /** The content is valid. This is its stored form. */
         record Valid(Wording wording) implements Verdict {}
 
@@ -60,7 +60,17 @@ public final class ContentCheck {
 
     /** Checks {@code content} after normalizing it. {@code plans} reads the actions. */
     static Verdict check(ProposalContent content, ActionPlanReader plans) {
-        return new ContentCheck(content.normalized()).verdict(plans);
+        Verdict verdict = new ContentCheck(content.normalized()).verdict(plans);
+        return verdict instanceof Verdict.Valid(Wording wording)
+                        && VotingSystems.rulesOf(wording).needsMeeting()
+                ? new Verdict.Invalid(List.of(RuleErrors.meetingNeeded()))
+                : verdict;
+    }
+
+    /** Checks an item of a meeting, which has no actions. */
+    public static Verdict checkItem(ProposalContent content) {
+        return new ContentCheck(content.normalized())
+                .verdict(new ActionPlanReader(_ -> false, false));
     }
 
     /**

@@ -132,14 +132,10 @@ public class ProposalPermissions {
         if (facts.closedReason() != null) {
             return Optional.of(ProposalProblem.spaceClosed(facts.closedReason()));
         }
-        String total = facts.leastTotalWeight();
-        if (total != null
-                && !isOneVoteEach(row, facts)
-                && new BigInteger(total).compareTo(SecretLimits.WEIGHT) > 0) {
-            return Optional.of(
-                    ProposalProblem.TOO_HEAVY_FOR_SECRET.with(
-                            "All weights together may be at most %s in a secret vote. Give weights fewer digits, or hold an open vote."
-                                    .formatted(facts.scale().text(SecretLimits.WEIGHT))));
+        Optional<Problem> tooHeavy =
+                tooHeavyForSecret(facts).filter(_ -> !isOneVoteEach(row, facts));
+        if (tooHeavy.isPresent()) {
+            return tooHeavy;
         }
         BigInteger least = facts.settings().settings().proposing().leastWeight();
         if (facts.ownWeight().compareTo(least) < 0) {
@@ -151,6 +147,16 @@ public class ProposalPermissions {
                         unfit(
                                 indexOf(refused.index(), row.wording().plan().actions()),
                                 refused.why()));
+    }
+
+    /** The problem if a secret vote by weight cannot be counted in the space. */
+    public static Optional<Problem> tooHeavyForSecret(PublishingFacts facts) {
+        return Optional.ofNullable(facts.leastTotalWeight())
+                .filter(total -> new BigInteger(total).compareTo(SecretLimits.WEIGHT) > 0)
+                .map(_ ->
+                        ProposalProblem.TOO_HEAVY_FOR_SECRET.with(
+                                "All weights together may be at most %s in a secret vote. Give weights fewer digits, or hold an open vote."
+                                        .formatted(facts.scale().text(SecretLimits.WEIGHT))));
     }
 
     private static Problem belowThreshold(BigInteger least, BigInteger weight, WeightScale scale) {
@@ -186,7 +192,9 @@ public class ProposalPermissions {
      * if being the author is enough.
      */
     public CallerRole roleToStop(ProposalRow row, UUID userId) {
-        if (row.isWrittenBy(userId) && row.stateAt(clock.instant()) == ProposalState.PENDING) {
+        if (row.isWrittenBy(userId)
+                && row.meeting() == null
+                && row.stateAt(clock.instant()) == ProposalState.PENDING) {
             return new CallerRole.Known(null);
         }
         return role(row, userId);

@@ -1,5 +1,7 @@
 package com.rechain.dao.proposal.proposal.lifecycle;
 
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
 import com.rechain.dao.proposal.proposal.ProposalRow;
@@ -23,16 +25,19 @@ public class ProposalTransitions {
     private final ProposalRepository proposals;
     private final SortKeyHistory sorting;
     private final Clock clock;
+    private final Event<MeetingVoteEnded> meetings;
     private final Event<ProposalChanged> changes;
 
     ProposalTransitions(
             ProposalRepository proposals,
             SortKeyHistory sorting,
             Clock clock,
+            Event<MeetingVoteEnded> meetings,
             Event<ProposalChanged> changes) {
         this.proposals = proposals;
         this.sorting = sorting;
         this.clock = clock;
+        this.meetings = meetings;
         this.changes = changes;
     }
 
@@ -60,6 +65,12 @@ public class ProposalTransitions {
     /** Stores the changed {@code proposal} and fires {@link ProposalChanged}. */
     public LifecycleOutcome done(Proposal proposal, Transition transition, Instant now) {
         proposals.flush();
+        MeetingPart part = proposal.meeting();
+        if (part != null && transition == Transition.CANCELED) {
+            meetings.fire(
+                    new MeetingVoteEnded(
+                            part.meetingId(), proposal.id(), MeetingVote.CANCELED, null));
+        }
         changes.fire(new ProposalChanged(proposal.id(), proposal.spaceId(), transition));
         return new LifecycleOutcome.Changed(view(proposal, now));
     }

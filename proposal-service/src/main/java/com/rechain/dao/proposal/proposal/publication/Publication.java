@@ -2,6 +2,7 @@ package com.rechain.dao.proposal.proposal.publication;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.proposal.proposal.MovedEnd;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRow;
@@ -37,7 +38,8 @@ public record Publication(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String actionsHash,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FrozenSettings terms,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID runoffOf,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer weightDecimals) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer weightDecimals,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MeetingPart meeting) {
 
     /** What was published of a proposal. It never changes, even if the end of the vote moves. */
     public static Publication of(ProposalRow row) {
@@ -70,6 +72,7 @@ public record Publication(
                 row.enactment().actionsHash(),
                 row.enactment().terms(),
                 row.links().runoffOf(),
-                WeightAmounts.areIn(wording) ? row.scale().decimals() : null);
+                WeightAmounts.areIn(wording) ? row.scale().decimals() : null,
+                row.meeting());
     }
 }

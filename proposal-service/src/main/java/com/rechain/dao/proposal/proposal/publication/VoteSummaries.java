@@ -4,6 +4,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.proposal.proposal.MeetingColumn;
 import com.rechain.dao.proposal.proposal.action.ActionPlan;
 import com.rechain.dao.proposal.proposal.content.RunoffRules;
 import com.rechain.dao.proposal.proposal.content.WeightAmounts;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 class VoteSummaries {
     private static final String COLUMNS =
             """
-            SELECT id, space_id, author_id, number, title, started_at, ends_at, concluded_at, canceled_at, rules, runoff_of
+            SELECT id, space_id, author_id, number, title, started_at, ends_at, concluded_at, canceled_at, rules, runoff_of, meeting
             FROM proposal WHERE \
             """;
     private static final String RUNNING =
@@ -97,6 +98,7 @@ class VoteSummaries {
                 Columns.instantOrNull(row, "canceled_at"),
                 rules.system().code(),
                 rules.isElection(),
-                Columns.idOrNull(row, "runoff_of"));
+                Columns.idOrNull(row, "runoff_of"),
+                MeetingColumn.read(row));
     }
 }

@@ -1,6 +1,7 @@
 package com.rechain.dao.proposal.proposal.publication;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -28,4 +29,5 @@ public record VoteSummary(
         @Nullable Instant canceledAt,
         String system,
         boolean election,
-        @Nullable UUID runoffOf) {}
+        @Nullable UUID runoffOf,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MeetingPart meeting) {}

@@ -87,6 +87,8 @@ public record RulesSchema(
                         description =
                                 "The number of secret ballots below which nothing is decrypted, from 1 to 100,000; 1 if it is missing.")
                 String leastBallots,
+        @Schema(description = "Whether tellers may enter paper ballots. Only in meetings.")
+                boolean paper,
         @Schema(
                         enumeration = {"1", "2"},
                         description =
@@ -111,7 +113,9 @@ public record RulesSchema(
                                 "FOR",
                                 "AGAINST",
                                 "TURNOUT",
-                                "PRESENT_OR_REPRESENTED"
+                                "PRESENT_OR_REPRESENTED",
+                                "PRESENT",
+                                "PRESENT_WEIGHT"
                             })
                     String base,
             @Schema(enumeration = {"GT", "GE"}) String comparison,
@@ -125,7 +129,8 @@ public record RulesSchema(
             requiredProperties = {"base", "comparison", "numerator", "denominator"},
             description = "The share that must be in favour. Basic votes always have this rule.")
     public record Approval(
-            @Schema(enumeration = {"FOR_AGAINST", "CAST", "ELIGIBLE"}) String base,
+            @Schema(enumeration = {"FOR_AGAINST", "CAST", "ELIGIBLE", "PRESENT_WEIGHT"})
+                    String base,
             @Schema(enumeration = {"GT", "GE"}) String comparison,
             @Schema(pattern = NUMBER) String numerator,
             @Schema(pattern = NUMBER) String denominator) {}
@@ -206,7 +211,11 @@ public record RulesSchema(
             @Schema(
                             description =
                                     "Whether the vote ends as soon as no further ballot can change its outcome.")
-                    boolean early) {}
+                    boolean early,
+            @Schema(
+                            description =
+                                    "Whether the chair can close and extend the vote. Outside a meeting, admins can.")
+                    boolean chair) {}
 
     /** Whether delegates may vote with the weight of others. */
     @Schema(
@@ -214,7 +223,14 @@ public record RulesSchema(
             requiredProperties = "depth",
             description =
                     "How many delegates in a row weight may pass through, and how much one delegate may receive.")
-    public record Delegation(@Schema(pattern = "^[0-8]$") String depth, Cap cap) {}
+    public record Delegation(
+            @Schema(pattern = "^[0-8]$") String depth,
+            Cap cap,
+            @Schema(
+                            pattern = NUMBER,
+                            description =
+                                    "The most members whom one delegate may represent. Only in meetings.")
+                    String mostOwners) {}
 
     /** The most that one delegate may receive. */
     @Schema(

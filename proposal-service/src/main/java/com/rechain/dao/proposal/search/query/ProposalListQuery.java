@@ -21,7 +21,7 @@ public final class ProposalListQuery {
             "SELECT p.id, p.space_id, p.number, p.author_id, p.title, p.voting_system,"
                     + " p.labels, p.status, p.outcome, p.starts_at, p.ends_at, p.electorate_ready_at,"
                     + " p.challenge_ends_at, p.eta, p.expires_at, p.created_at,"
-                    + " p.published_at, p.listed_at";
+                    + " p.published_at, p.listed_at, p.meeting";
     // Read in the same statement, so that it counts exactly the changes that the rows show.
     private static final String LAST_CHANGE =
             ", (SELECT last_change FROM proposal_sort_counter WHERE id = 1) AS last_change";

@@ -1,7 +1,10 @@
 package com.rechain.dao.proposal.search.query;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.proposal.proposal.MeetingColumn;
 import com.rechain.dao.proposal.proposal.ProposalRows;
 import com.rechain.dao.proposal.proposal.content.TextListConverter;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
@@ -29,6 +32,9 @@ public record ProposalSummary(
         Instant endsAt,
         Instant createdAt,
         @Schema(nullable = true) @Nullable Instant publishedAt,
+        @Schema(description = "Its place in a meeting. Missing in other proposals.")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable MeetingPart meeting,
         @JsonIgnore Timeline timeline) {
 
     static ProposalSummary read(ResultSet row, Instant now) throws SQLException {
@@ -46,6 +52,7 @@ public record ProposalSummary(
                 timeline.endsAt(),
                 Columns.instant(row, "created_at"),
                 Columns.instantOrNull(row, "published_at"),
+                MeetingColumn.read(row),
                 timeline);
     }
 }

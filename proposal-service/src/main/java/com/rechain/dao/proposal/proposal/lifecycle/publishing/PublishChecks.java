@@ -13,7 +13,6 @@ import com.rechain.dao.proposal.proposal.content.RuleErrors;
 import com.rechain.dao.proposal.proposal.draft.ContentCheck;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalPermissions.PublishPermission.Granted;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
-import com.rechain.dao.tally.json.Fault;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,16 +44,16 @@ public class PublishChecks {
                 .or(() -> checkTexts(draft))
                 .or(() -> checkPredecessor(draft))
                 .or(() -> checkLimits(draft, settings, now))
-                .or(() -> checkSpace(draft.spaceId(), permission.mostOpen()));
+                .or(() -> checkSpace(draft.spaceId(), permission.mostOpen(), 1));
     }
 
-    /** Checks how many undecided proposals operators of the platform allow the space. */
-    private Optional<Problem> checkSpace(UUID spaceId, @Nullable Integer most) {
+    /** Checks that operators of the platform allow the space {@code more} undecided proposals. */
+    public Optional<Problem> checkSpace(UUID spaceId, @Nullable Integer most, int more) {
         if (most == null || proposals.countUndecided(spaceId) < most - FAR) {
             return Optional.empty();
         }
         proposals.lockSpace(spaceId);
-        return proposals.countUndecided(spaceId) < most
+        return proposals.countUndecided(spaceId) + more <= most
                 ? Optional.empty()
                 : Optional.of(
                         ProposalProblem.SPACE_LIMIT_REACHED
@@ -128,10 +127,10 @@ public class PublishChecks {
     }
 
     /** The problem if the space's default rules and the author's rules do not work together. */
-    static Problem invalidRules(List<Fault> faults) {
+    static Problem invalidRules(List<FieldError> errors) {
         return ProposalProblem.DEFAULT_RULES_UNFIT
                 .with("Set every rule in the proposal itself, or choose another voting system.")
-                .because(RuleErrors.of(faults));
+                .because(errors);
     }
 
     /** The problem if the decimals of the space have changed, and cannot hold an amount. */

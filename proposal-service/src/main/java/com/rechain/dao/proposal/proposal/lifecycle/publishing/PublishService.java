@@ -8,10 +8,8 @@ import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.api.IfMatch;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
-import com.rechain.dao.proposal.proposal.content.RunoffRules;
-import com.rechain.dao.proposal.proposal.content.VotingSystems;
+import com.rechain.dao.proposal.proposal.content.RuleErrors;
 import com.rechain.dao.proposal.proposal.content.VotingWindow;
-import com.rechain.dao.proposal.proposal.content.WeightAmounts;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
@@ -19,8 +17,6 @@ import com.rechain.dao.proposal.proposal.lifecycle.ProposalPermissions.PublishPe
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
 import com.rechain.dao.proposal.proposal.state.Transition;
-import com.rechain.dao.tally.json.Fault;
-import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.Rules;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -77,41 +73,25 @@ public class PublishService {
         if (refusal.isPresent()) {
             return new LifecycleOutcome.Refused(refusal.get());
         }
-        return switch (WeightAmounts.convert(
-                wording, draft.scale().decimals(), permission.scale().decimals())) {
-            case WeightAmounts.Outcome.Unfit(String field) ->
-                    new LifecycleOutcome.Refused(
-                            PublishChecks.unfitAmount(field, permission.scale()));
-            case WeightAmounts.Outcome.Converted(Wording converted) ->
-                    complete(draft, converted, permission, window.start(), now);
-        };
+        return complete(draft, permission, window.start(), now);
     }
 
-    /** Completes the rules of {@code wording}, which has the present decimals of the space. */
     private LifecycleOutcome complete(
-            Proposal draft, Wording wording, Granted permission, Instant startsAt, Instant now) {
+            Proposal draft, Granted permission, Instant startsAt, Instant now) {
+        WeightScale scale = permission.scale();
         JsonNode defaults = permission.settings().settings().defaultRules();
-        return switch (VotingSystems.rulesOf(wording, defaults)) {
-            case Parsed.Accepted<Rules>(Rules rules)
-                    when RunoffRules.isRequiredBy(rules) && !RunoffRules.isPossibleUnder(rules) ->
-                    new LifecycleOutcome.Refused(PublishChecks.impossibleRunoff());
-            case Parsed.Accepted<Rules>(Rules rules) -> {
+        return switch (RulesOutcome.complete(
+                draft.wording(), draft.scale().decimals(), defaults, scale)) {
+            case RulesOutcome.Refused(Problem problem) -> new LifecycleOutcome.Refused(problem);
+            case RulesOutcome.Complete(Rules rules) when rules.needsMeeting() ->
+                    new LifecycleOutcome.Refused(
+                            PublishChecks.invalidRules(List.of(RuleErrors.meetingNeeded())));
+            case RulesOutcome.Complete(Rules rules) -> {
                 draft.convertTo(
                         new WeightScale(
-                                permission.scale().decimals(),
-                                rules.oneMemberOneVote() ? null : permission.scale().unit()));
-                Rules scaled =
-                        WeightAmounts.scalePreset(
-                                rules, wording, defaults, permission.scale().decimals());
-                yield freeze(
-                        draft,
-                        scaled.renewed(),
-                        FrozenSettings.of(permission.settings()),
-                        startsAt,
-                        now);
+                                scale.decimals(), rules.oneMemberOneVote() ? null : scale.unit()));
+                yield freeze(draft, rules, FrozenSettings.of(permission.settings()), startsAt, now);
             }
-            case Parsed.Refused<Rules>(List<Fault> faults) ->
-                    new LifecycleOutcome.Refused(PublishChecks.invalidRules(faults));
         };
     }
 

@@ -1,12 +1,16 @@
 package com.rechain.dao.proposal.proposal.lifecycle.stopping;
 
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
+import com.rechain.dao.proposal.proposal.content.VotingSystems;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
+import com.rechain.dao.proposal.proposal.state.ProposalStatus;
 import com.rechain.dao.proposal.proposal.state.Transition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -47,6 +51,21 @@ public class StopService {
                 id, (proposal, now) -> veto(proposal, new Stop(callerId, role, reason), now));
     }
 
+    /** Cancels a published proposal unless it is decided. It checks no permission. */
+    @Transactional
+    public void cancelUndecided(UUID proposalId, UUID by, String reason) {
+        transitions.withLock(
+                proposalId,
+                (proposal, now) -> {
+                    if (proposal.status() != ProposalStatus.PUBLISHED) {
+                        return ProposalTransitions.wrongState(proposal, now);
+                    }
+                    proposal.cancel(by, reason, now);
+                    events.canceled(proposal, by, reason, now);
+                    return transitions.done(proposal, Transition.CANCELED, now);
+                });
+    }
+
     /** Who stops a proposal and why. The role is null if it was not needed. */
     private record Stop(UUID callerId, @Nullable SpaceRole role, String reason) {
         boolean moderates() {
@@ -59,7 +78,11 @@ public class StopService {
     }
 
     private LifecycleOutcome cancel(Proposal proposal, Stop request, Instant now) {
-        boolean own = proposal.authorId().equals(request.callerId());
+        if (isLedByAChair(proposal, now)) {
+            return new LifecycleOutcome.NotAllowed(
+                    "A vote in a meeting is not canceled. Its chair can close it, and vote again.");
+        }
+        boolean own = proposal.meeting() == null && proposal.authorId().equals(request.callerId());
         if (!own && !request.moderates() && !request.mayVeto(proposal.enactment().terms())) {
             return isStoppable(proposal.stateAt(now))
                     ? new LifecycleOutcome.NotAllowed(whoCancels(proposal))
@@ -93,6 +116,20 @@ public class StopService {
         proposal.cancel(request.callerId(), request.reason(), now);
         events.canceled(proposal, request.callerId(), request.reason(), now);
         return transitions.done(proposal, Transition.CANCELED, now);
+    }
+
+    /**
+     * Canceling stays the way out for a held tally, and for a secret vote whose trustees are
+     * missing.
+     */
+    private static boolean isLedByAChair(Proposal proposal, Instant now) {
+        MeetingPart part = proposal.meeting();
+        ProposalState state = proposal.stateAt(now);
+        return part != null
+                && part.form() != MeetingForm.POSTAL
+                && state != ProposalState.HELD
+                && !(state == ProposalState.TALLYING
+                        && VotingSystems.rulesOf(proposal.wording()).isSecret());
     }
 
     private static String whoCancels(Proposal proposal) {

@@ -1,5 +1,6 @@
 package com.rechain.dao.proposal.proposal.lifecycle.voting;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.rechain.dao.proposal.proposal.content.Runoff;
 import com.rechain.dao.proposal.proposal.content.RunoffRules;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
@@ -9,13 +10,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of a certified result that say whether a runoff follows. */
-record CertifiedResult(
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record CertifiedResult(
         @Nullable List<Integer> tied,
         @Nullable List<Integer> winners,
         @Nullable Election election) {
 
-    static final CertifiedResult MISSING = new CertifiedResult(null, null, null);
+    public static final CertifiedResult MISSING = new CertifiedResult(null, null, null);
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     record Election(@Nullable List<Integer> secondRound) {}
 
     Optional<Runoff> runoff(Rules rules, ProposalOutcome outcome) {

@@ -6,10 +6,7 @@ import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
 import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
-import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
-import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
-import com.rechain.dao.proposal.proposal.state.ProposalStatus;
-import com.rechain.dao.proposal.proposal.state.Transition;
+import com.rechain.dao.proposal.proposal.lifecycle.stopping.StopService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +14,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels the proposal of a secret vote that cannot have a result, and repeats on proposal-events
- * that trustees are needed.
+ * Cancels the proposal of a vote that cannot have a result, and repeats on proposal-events that
+ * trustees are needed.
  */
 @ApplicationScoped
 public class SecretVoteEventHandler implements EventHandler {
@@ -28,18 +25,12 @@ public class SecretVoteEventHandler implements EventHandler {
     /** Stands for the platform where a person is expected. */
     private static final UUID PLATFORM = new UUID(0, 0);
 
-    private final ProposalTransitions transitions;
-    private final ProposalEvents events;
+    private final StopService stops;
     private final Outbox outbox;
     private final EventPayloads payloads;
 
-    SecretVoteEventHandler(
-            ProposalTransitions transitions,
-            ProposalEvents events,
-            Outbox outbox,
-            EventPayloads payloads) {
-        this.transitions = transitions;
-        this.events = events;
+    SecretVoteEventHandler(StopService stops, Outbox outbox, EventPayloads payloads) {
+        this.stops = stops;
         this.outbox = outbox;
         this.payloads = payloads;
     }
@@ -85,19 +76,11 @@ public class SecretVoteEventHandler implements EventHandler {
                             "This space has too many voters, or too much weight, for a secret vote.";
                     case "TRUSTEES_LEFT" ->
                             "Too few trustees are still members to open the result of this secret vote.";
+                    case "PAPER_MISSING" -> "The tellers did not enter the paper ballots in time.";
                     case "RESTORED" ->
                             "The platform was restored from a backup that lacks the result of this secret vote.";
                     default -> "Too few trustees opened the result of this secret vote in time.";
                 };
-        transitions.withLock(
-                proposalId,
-                (proposal, now) -> {
-                    if (proposal.status() != ProposalStatus.PUBLISHED) {
-                        return ProposalTransitions.wrongState(proposal, now);
-                    }
-                    proposal.cancel(PLATFORM, reason, now);
-                    events.canceled(proposal, PLATFORM, reason, now);
-                    return transitions.done(proposal, Transition.CANCELED, now);
-                });
+        stops.cancelUndecided(proposalId, PLATFORM, reason);
     }
 }

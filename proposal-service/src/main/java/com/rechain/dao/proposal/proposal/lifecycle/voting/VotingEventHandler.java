@@ -8,6 +8,7 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.proposal.proposal.MovedEnd;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
+import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
 import com.rechain.dao.proposal.proposal.sorting.SortKeyHistory;
 import com.rechain.dao.proposal.proposal.sorting.SortKeys;
@@ -39,6 +40,7 @@ public class VotingEventHandler implements EventHandler {
     private final SortKeyHistory sorting;
     private final StartAnnouncer starts;
     private final RunoffPublisher runoffs;
+    private final MeetingProposals meetings;
     private final ProposalEvents events;
     private final EventPayloads payloads;
     private final Clock clock;
@@ -49,6 +51,7 @@ public class VotingEventHandler implements EventHandler {
             SortKeyHistory sorting,
             StartAnnouncer starts,
             RunoffPublisher runoffs,
+            MeetingProposals meetings,
             ProposalEvents events,
             EventPayloads payloads,
             Clock clock,
@@ -57,6 +60,7 @@ public class VotingEventHandler implements EventHandler {
         this.sorting = sorting;
         this.starts = starts;
         this.runoffs = runoffs;
+        this.meetings = meetings;
         this.events = events;
         this.payloads = payloads;
         this.clock = clock;
@@ -81,7 +85,8 @@ public class VotingEventHandler implements EventHandler {
     enum MoveReason {
         EXTENDED,
         DECIDED,
-        SUPER_QUORUM
+        SUPER_QUORUM,
+        CHAIR
     }
 
     /** The fields that are read from {@code vote.window-moved.v1}. */
@@ -140,11 +145,13 @@ public class VotingEventHandler implements EventHandler {
             if (lock != null) {
                 events.queued(proposal, lock);
             }
-            runoffs.publishIfRequired(
-                    proposal,
-                    outcome,
-                    Objects.requireNonNullElse(result.result(), CertifiedResult.MISSING),
-                    clock.instant());
+            CertifiedResult certified =
+                    Objects.requireNonNullElse(result.result(), CertifiedResult.MISSING);
+            if (proposal.meeting() == null) {
+                runoffs.publishIfRequired(proposal, outcome, certified, clock.instant());
+            } else {
+                meetings.decided(ProposalRow.of(proposal), outcome, certified);
+            }
             changes.fire(
                     new ProposalChanged(proposal.id(), proposal.spaceId(), Transition.CONCLUDED));
         } else if (proposal.timeline().outcome() == null) {

@@ -1,0 +1,208 @@
+package com.rechain.dao.proposal.meeting;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.proposal.ProposalProblem;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A meeting while one use case changes it. */
+public final class MeetingChange {
+
+    private final Meeting before;
+    private final Instant now;
+    private final List<MeetingItem> items;
+    private final List<MeetingStep> steps;
+    private MeetingState state;
+    private MeetingDetails details;
+    private MeetingOfficers officers;
+    private String notes;
+    private WeightScale scale;
+    private @Nullable String cancelReason;
+    private @Nullable Instant noticedEndsAt;
+    private boolean onlyVotes;
+
+    public MeetingChange(Meeting before, Instant now) {
+        this.before = before;
+        this.now = now;
+        items = new ArrayList<>(before.items());
+        steps = new ArrayList<>(before.steps());
+        state = before.state();
+        details = before.details();
+        officers = before.officers();
+        notes = before.notes();
+        scale = new WeightScale(before.weightDecimals(), before.weightUnit());
+        cancelReason = before.cancelReason();
+        noticedEndsAt = before.noticedEndsAt();
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    /** The meeting with the changes so far, at its old version. */
+    public Meeting meeting() {
+        return at(before.version(), before.textVersion());
+    }
+
+    /** The meeting at its next version; empty if nothing has changed. */
+    public Optional<Meeting> result() {
+        long next = before.version() + 1;
+        return meeting().equals(before)
+                ? Optional.empty()
+                : Optional.of(at(next, onlyVotes ? before.textVersion() : next));
+    }
+
+    private Meeting at(long version, long textVersion) {
+        return new Meeting(
+                before.id(),
+                before.spaceId(),
+                state,
+                details,
+                officers,
+                List.copyOf(items),
+                List.copyOf(steps),
+                notes,
+                cancelReason,
+                noticedEndsAt,
+                scale.decimals(),
+                scale.unit(),
+                version,
+                textVersion);
+    }
+
+    public void requireState(MeetingState... allowed) {
+        if (!List.of(allowed).contains(state)) {
+            Refusals.refuse(
+                    ProposalProblem.MEETING_STATE
+                            .with("This is not possible while the meeting is " + state + ".")
+                            .and("state", state));
+        }
+    }
+
+    /** Requires that the notice is sent, and that the minutes can still change. */
+    public void requireUnfinished() {
+        requireState(MeetingState.NOTICED, MeetingState.ENDED);
+    }
+
+    public boolean isPostal() {
+        return details.form() == MeetingForm.POSTAL;
+    }
+
+    public void requireLive() {
+        requireUnfinished();
+        Refusals.require(
+                !isPostal(),
+                ProposalProblem.MEETING_STATE,
+                "A postal meeting votes once on each item, as the notice has it.");
+    }
+
+    /** Replaces the content of a draft. */
+    public void plan(
+            MeetingDetails nextDetails,
+            MeetingOfficers nextOfficers,
+            List<MeetingItem> nextItems,
+            WeightScale nextScale) {
+        requireState(MeetingState.DRAFT);
+        details = nextDetails;
+        officers = nextOfficers;
+        scale = nextScale;
+        items.clear();
+        items.addAll(nextItems);
+    }
+
+    public void notice(UUID by) {
+        state = MeetingState.NOTICED;
+        noticedEndsAt = details.endsAt();
+        steps.add(new MeetingStep(StepKind.NOTICE, now, by, null, officers));
+    }
+
+    public void appoint(MeetingOfficers next, UUID by) {
+        if (!next.equals(officers)) {
+            officers = next;
+            steps.add(new MeetingStep(StepKind.OFFICERS, now, by, null, next));
+        }
+    }
+
+    public void extend(Instant end, UUID by) {
+        details = details.during(details.startsAt(), end);
+        step(StepKind.EXTENDED, by, null);
+    }
+
+    public void end(UUID by) {
+        state = MeetingState.ENDED;
+        step(StepKind.ENDED, by, null);
+    }
+
+    public void finish(UUID by) {
+        state = MeetingState.FINISHED;
+        step(StepKind.FINISHED, by, null);
+    }
+
+    public void cancel(String reason, UUID by) {
+        state = MeetingState.CANCELED;
+        cancelReason = reason;
+        step(StepKind.CANCELED, by, null);
+    }
+
+    public void step(StepKind kind, @Nullable UUID by, @Nullable UUID subjectId) {
+        steps.add(new MeetingStep(kind, now, by, subjectId, null));
+    }
+
+    public void setNotes(String next) {
+        notes = next;
+    }
+
+    /**
+     * Says that phones need not load the meeting again, because the stream tells them of this
+     * change.
+     */
+    public void keepTextVersion() {
+        onlyVotes = true;
+    }
+
+    public void add(MeetingItem item, UUID by) {
+        items.add(item);
+        step(StepKind.ITEM_ADDED, by, item.id());
+    }
+
+    public void replace(MeetingItem next) {
+        items.replaceAll(item -> item.id().equals(next.id()) ? next : item);
+    }
+
+    public void replace(MeetingAmendment next) {
+        editAmendments(amendment -> amendment.id().equals(next.id()) ? next : amendment);
+    }
+
+    public void replace(MeetingVote next) {
+        UnaryOperator<MeetingVote> edit =
+                vote -> vote.proposalId().equals(next.proposalId()) ? next : vote;
+        items.replaceAll(item -> item.withVotes(item.votes().stream().map(edit).toList()));
+        editAmendments(
+                amendment -> amendment.withVotes(amendment.votes().stream().map(edit).toList()));
+    }
+
+    private void editAmendments(UnaryOperator<MeetingAmendment> edit) {
+        items.replaceAll(
+                item -> item.withAmendments(item.amendments().stream().map(edit).toList()));
+    }
+
+    public static <T> List<T> appended(List<T> list, T last) {
+        return Stream.concat(list.stream(), Stream.of(last)).toList();
+    }
+}

@@ -1,0 +1,137 @@
+package com.rechain.dao.proposal.meeting;
+
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.cache.spec.Tags;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingEvent;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.proposal.ProposalProblem;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Stores each change of a meeting under its lock, together with its event. */
+@ApplicationScoped
+public class MeetingLifecycle {
+
+    private final MeetingRows rows;
+    private final Outbox outbox;
+    private final Invalidations invalidations;
+    private final Clock clock;
+
+    MeetingLifecycle(MeetingRows rows, Outbox outbox, Invalidations invalidations, Clock clock) {
+        this.rows = rows;
+        this.outbox = outbox;
+        this.invalidations = invalidations;
+        this.clock = clock;
+    }
+
+    /** The cache tag of one meeting. */
+    public static String tag(UUID id) {
+        return Tags.of("agenda", id);
+    }
+
+    /** The cache tag of the list of a space's meetings. */
+    public static String listTag(UUID spaceId) {
+        return Tags.of("agendas", spaceId);
+    }
+
+    /** The meeting on the primary. */
+    public Meeting require(UUID id) {
+        return rows.findOnPrimary(id).orElseThrow(() -> Refusals.noMeeting(id));
+    }
+
+    /**
+     * Stores a draft. Their number is limited, because members cannot turn off the mail of a
+     * notice.
+     */
+    @Transactional
+    public Meeting create(Meeting draft) {
+        Instant now = clock.instant();
+        int most = MeetingLimits.MEETINGS_A_DAY;
+        if (rows.countCreatedSince(draft.spaceId(), now.minus(Duration.ofDays(1))) >= most) {
+            Refusals.refuse(
+                    ProposalProblem.SPACE_LIMIT_REACHED
+                            .with(
+                                    "A space can have %d new meetings in 24 hours. Delete a draft, or wait."
+                                            .formatted(most))
+                            .and("limit", "meetingsPerDay")
+                            .and("most", most));
+        }
+        rows.insert(draft, now);
+        invalidate(draft);
+        return draft;
+    }
+
+    /** Applies a use case. If it changes nothing, nothing is stored or sent. */
+    @Transactional
+    public Meeting change(UUID id, Consumer<MeetingChange> useCase) {
+        MeetingChange change = lock(id);
+        Meeting before = change.meeting();
+        useCase.accept(change);
+        Optional<Meeting> changed = change.result();
+        changed.ifPresent(after -> {
+            rows.update(before, after, change.now());
+            announce(before, after, change.now());
+            invalidate(after);
+        });
+        return changed.orElse(before);
+    }
+
+    @Transactional
+    public void discard(UUID id) {
+        MeetingChange draft = lock(id);
+        draft.requireState(MeetingState.DRAFT);
+        rows.delete(id);
+        invalidate(draft.meeting());
+    }
+
+    private MeetingChange lock(UUID id) {
+        return new MeetingChange(
+                rows.lock(id).orElseThrow(() -> Refusals.noMeeting(id)), clock.instant());
+    }
+
+    private void announce(Meeting before, Meeting after, Instant now) {
+        if (after.state() != MeetingState.DRAFT) {
+            MeetingDetails details = after.details();
+            outbox.append(
+                    eventType(before, after),
+                    after.id(),
+                    new MeetingEvent(
+                            after.id(),
+                            after.spaceId(),
+                            details.title(),
+                            details.form(),
+                            details.startsAt(),
+                            details.endsAt(),
+                            after.version(),
+                            now));
+        }
+    }
+
+    private static String eventType(Meeting before, Meeting after) {
+        if (before.state() == after.state()) {
+            return before.details().endsAt().equals(after.details().endsAt())
+                    ? MeetingEvent.CHANGED
+                    : MeetingEvent.EXTENDED;
+        }
+        return switch (after.state()) {
+            case NOTICED -> MeetingEvent.NOTICED;
+            case CANCELED -> MeetingEvent.CANCELED;
+            case FINISHED -> MeetingEvent.FINISHED;
+            case DRAFT, ENDED -> MeetingEvent.CHANGED;
+        };
+    }
+
+    private void invalidate(Meeting meeting) {
+        invalidations.afterCommit(List.of(tag(meeting.id()), listTag(meeting.spaceId())));
+    }
+}

@@ -1,0 +1,67 @@
+package com.rechain.dao.proposal.meeting;
+
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.proposal.ProposalProblem;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Bounds the size of a meeting, which every phone loads whole. Members have less room than
+ * officers, so that they cannot use it up before the meeting.
+ */
+public final class MeetingLimits {
+
+    public static final int ITEMS = 50;
+    public static final int TELLERS = 20;
+    public static final int VOTES = 200;
+    public static final int AMENDMENTS_OF_A_MEMBER = 10;
+    public static final int MEETINGS_A_DAY = 20;
+
+    private MeetingLimits() {}
+
+    /** How much a meeting may hold after a change. */
+    public enum Room {
+        NOTICE(0, 300_000),
+        MEMBERS(100, 600_000),
+        OFFICERS(150, 1_000_000);
+
+        private final int amendments;
+        private final int characters;
+
+        Room(int amendments, int characters) {
+            this.amendments = amendments;
+            this.characters = characters;
+        }
+
+        public void require(List<MeetingItem> items) {
+            List<MeetingText> amended =
+                    items.stream()
+                            .flatMap(item -> item.amendments().stream())
+                            .map(MeetingAmendment::text)
+                            .toList();
+            requireAtMost(ITEMS, items.size(), "items");
+            requireAtMost(amendments, amended.size(), "amendments");
+            requireAtMost(
+                    characters,
+                    Stream.concat(items.stream().map(MeetingItem::firstText), amended.stream())
+                            .mapToInt(text ->
+                                    text.body().length() + String.join("", text.choices()).length())
+                            .sum(),
+                    "characters");
+        }
+    }
+
+    public static void requireAtMost(int most, int count, String limit) {
+        if (count > most) {
+            Refusals.refuse(
+                    ProposalProblem.MEETING_FULL
+                            .with(
+                                    "The meeting would have %d %s, and at most %d are allowed."
+                                            .formatted(count, limit, most))
+                            .and("limit", limit)
+                            .and("most", most));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package com.rechain.dao.proposal.meeting;
+
+import com.rechain.dao.platform.domain.meeting.MeetingRules;
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.proposal.proposal.action.ActionPlan;
+import com.rechain.dao.proposal.proposal.content.ProposalContent;
+import com.rechain.dao.proposal.proposal.content.Wording;
+import com.rechain.dao.proposal.proposal.draft.ContentCheck;
+import com.rechain.dao.tally.json.CanonicalJson;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.meeting.TextHash;
+import com.rechain.dao.tally.rules.Rules;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between the texts and rules of a meeting and the wording of a proposal. */
+public final class Motions {
+
+    private Motions() {}
+
+    public static MeetingText text(String title, String body, List<String> choices) {
+        return new MeetingText(title, body, choices, TextHash.of(title, Sha256.hex(body), choices));
+    }
+
+    public static MeetingText text(Wording wording) {
+        return text(wording.title(), wording.body(), wording.choices());
+    }
+
+    public static MeetingRules frozen(Rules rules) {
+        return new MeetingRules(rules.system().code(), rules.toJson(), rules.hash());
+    }
+
+    /** The wording without its window, which only a vote has. */
+    public static Wording wording(MeetingText text, MeetingRules voting) {
+        return new Wording(
+                text.title(),
+                text.body(),
+                voting.system(),
+                text.choices(),
+                List.of(),
+                CanonicalJson.text(voting.rules()),
+                null,
+                Instant.EPOCH,
+                ActionPlan.NONE);
+    }
+
+    /** Checks texts and rules as those of a proposal are checked. */
+    public static ContentCheck.Verdict check(
+            @Nullable String title,
+            @Nullable String body,
+            @Nullable List<@Nullable String> choices,
+            MeetingRules voting) {
+        return ContentCheck.checkItem(
+                new ProposalContent(
+                        title,
+                        body,
+                        voting.system(),
+                        choices,
+                        voting.rules(),
+                        null,
+                        Instant.EPOCH,
+                        null));
+    }
+}

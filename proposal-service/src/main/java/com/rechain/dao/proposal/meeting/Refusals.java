@@ -1,0 +1,87 @@
+package com.rechain.dao.proposal.meeting;
+
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.problem.ProblemType;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.proposal.api.RequiredText;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The problems that several use cases of meetings share. */
+public final class Refusals {
+
+    private Refusals() {}
+
+    public static void require(boolean condition, ProblemType type, String detail) {
+        if (!condition) {
+            throw new ProblemException(type.with(detail));
+        }
+    }
+
+    public static void refuse(Problem problem) {
+        throw new ProblemException(problem);
+    }
+
+    public static void requireValid(List<FieldError> errors) {
+        if (!errors.isEmpty()) {
+            throw invalid(errors);
+        }
+    }
+
+    public static ProblemException invalid(List<FieldError> errors) {
+        return new ProblemException(
+                PlatformProblem.MALFORMED_REQUEST
+                        .with("Nothing was stored, because some fields are invalid. See errors.")
+                        .because(errors));
+    }
+
+    public static ProblemException invalid(String field, String rule, String message) {
+        return new ProblemException(
+                PlatformProblem.MALFORMED_REQUEST
+                        .with("`" + field + "`: " + message)
+                        .because(field, rule, message));
+    }
+
+    public static <T> T required(String field, @Nullable T value) {
+        if (value == null) {
+            throw invalid(field, "required", "It is missing.");
+        }
+        return value;
+    }
+
+    /** A public reason, as it is stored. */
+    public static String reason(@Nullable String given) {
+        String reason = RequiredText.clean(given);
+        requireValid(RequiredText.check("reason", reason).stream().toList());
+        return Objects.requireNonNull(reason);
+    }
+
+    /** Refuses to act on another text than the one that the caller has read. */
+    public static void requireSeen(MeetingText text, String seenHash) {
+        if (!text.hash().equals(seenHash)) {
+            refuse(
+                    ProposalProblem.TEXT_CHANGED
+                            .with("The text has changed. Read it again, and repeat your request.")
+                            .and("textHash", text.hash()));
+        }
+    }
+
+    public static ProblemException noMeeting(UUID id) {
+        return new ProblemException(
+                PlatformProblem.NOT_FOUND.with(
+                        "There is no meeting " + id + ", or you may not see it."));
+    }
+
+    /** The errors of a part of the request, with the path to that part before their fields. */
+    public static List<FieldError> within(String path, List<FieldError> errors) {
+        return errors.stream()
+                .map(error -> new FieldError(path + error.field(), error.rule(), error.message()))
+                .toList();
+    }
+}

@@ -1,0 +1,231 @@
+package com.rechain.dao.proposal.meeting.amendment;
+
+import static com.rechain.dao.tally.meeting.MeetingRules.ofAmendment;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment.AmendmentState;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingRules;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.MeetingChange;
+import com.rechain.dao.proposal.meeting.MeetingLimits;
+import com.rechain.dao.proposal.meeting.Motions;
+import com.rechain.dao.proposal.meeting.Participant;
+import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
+import com.rechain.dao.tally.rules.Rules;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of order for amendments. */
+public final class Amendments {
+
+    private final MeetingChange change;
+
+    public Amendments(MeetingChange change) {
+        this.change = change;
+    }
+
+    public void propose(AmendmentRequest request, Participant by) {
+        Meeting meeting = change.meeting();
+        UUID moverId = Objects.requireNonNullElse(request.moverId(), by.id());
+        requireMover(moverId, by);
+        MeetingItem item =
+                meeting.item(Refusals.required("itemId", request.itemId()))
+                        .filter(found -> found.voting() != null)
+                        .orElseThrow(() ->
+                                Refusals.invalid(
+                                        "itemId",
+                                        "agenda",
+                                        "The agenda has no motion or election with this id."));
+        requireUnvoted(item);
+        long moved =
+                meeting.items().stream()
+                        .flatMap(any -> any.amendments().stream())
+                        .filter(amendment -> amendment.moverId().equals(moverId))
+                        .count();
+        Refusals.require(
+                by.leads(meeting) || moved < MeetingLimits.AMENDMENTS_OF_A_MEMBER,
+                ProposalProblem.TOO_MANY_AMENDMENTS,
+                "A member can propose %d amendments in a meeting. Ask the chair to enter more."
+                        .formatted(MeetingLimits.AMENDMENTS_OF_A_MEMBER));
+        MeetingRules ofItem = Objects.requireNonNull(item.voting());
+        MeetingRules voting =
+                Motions.frozen(ofAmendment(Rules.parse(ofItem.rules()).orElseThrow()));
+        MeetingAmendment amendment =
+                new MeetingAmendment(
+                        Ids.next(),
+                        moverId,
+                        change.now(),
+                        AmendmentState.PROPOSED,
+                        item.text().hash(),
+                        request.appliedTo(item.text(), ofItem),
+                        voting,
+                        null,
+                        List.of());
+        change.replace(item.withAmendments(MeetingChange.appended(item.amendments(), amendment)));
+        requireRoom(by);
+    }
+
+    /** Gives an amendment another text, which the chair must admit anew. */
+    public void reword(UUID id, AmendmentRequest request, Participant by) {
+        MeetingAmendment amendment = find(id);
+        requireMover(amendment.moverId(), by);
+        requireOpen(amendment.state().waits() && amendment.votes().isEmpty());
+        MeetingItem item = itemOf(amendment);
+        MeetingText text = request.appliedTo(item.text(), Objects.requireNonNull(item.voting()));
+        change.replace(
+                amendment.withText(item.text().hash(), text).withState(AmendmentState.PROPOSED));
+        requireRoom(by);
+    }
+
+    /** Erases the text too, so that officers can take an insult off the agenda. */
+    public void withdraw(UUID id, Participant by) {
+        MeetingAmendment amendment = find(id);
+        requireMover(amendment.moverId(), by);
+        if (amendment.state() != AmendmentState.WITHDRAWN) {
+            requireOpen(amendment.state().waits() && amendment.votes().isEmpty());
+            MeetingText unchanged = itemOf(amendment).text();
+            change.replace(
+                    amendment
+                            .withText(unchanged.hash(), unchanged)
+                            .withState(AmendmentState.WITHDRAWN));
+        }
+    }
+
+    /** Applies the chair's decision. Repeating it changes nothing. */
+    public void decide(UUID id, AmendmentDecisionRequest request, Participant by) {
+        by.requireChair(change.meeting());
+        change.requireLive();
+        MeetingAmendment amendment = find(id);
+        Refusals.requireSeen(amendment.text(), Refusals.required("textHash", request.textHash()));
+        AmendmentState next =
+                switch (Refusals.required("decision", request.decision())) {
+                    case ADMIT -> AmendmentState.ADMITTED;
+                    case REFUSE -> AmendmentState.REFUSED;
+                    case ADOPT -> AmendmentState.ADOPTED;
+                };
+        if (amendment.state() == next) {
+            return;
+        }
+        requireOpen(amendment.state().waits());
+        if (next == AmendmentState.REFUSED) {
+            change.replace(amendment.refused(Refusals.reason(request.reason())));
+        } else if (next == AmendmentState.ADOPTED) {
+            requireAdoptable(amendment);
+            adopt(amendment, by.id());
+        } else {
+            requireCurrent(amendment);
+            change.replace(amendment.withState(next));
+        }
+    }
+
+    /**
+     * Requires that an amendment can be put to the vote: it is admitted, or a vote has rejected it.
+     */
+    public void requireVotable(MeetingAmendment amendment) {
+        AmendmentState state = amendment.state();
+        Refusals.require(
+                state != AmendmentState.PROPOSED,
+                ProposalProblem.AMENDMENT_UNDECIDED,
+                "Admit the amendment first.");
+        requireOpen(state.waits() || state == AmendmentState.REJECTED);
+        requireAdoptable(amendment);
+    }
+
+    /** Applies the outcome of an amendment's vote. After a canceled vote it waits for another. */
+    public void voted(MeetingAmendment amendment, String outcome) {
+        if (outcome.equals(ProposalOutcome.SUCCEEDED.name())) {
+            adopt(amendment, null);
+        } else {
+            change.replace(
+                    amendment.withState(
+                            outcome.equals(MeetingVote.CANCELED)
+                                    ? AmendmentState.ADMITTED
+                                    : AmendmentState.REJECTED));
+        }
+    }
+
+    private void adopt(MeetingAmendment amendment, @Nullable UUID by) {
+        MeetingItem item = itemOf(amendment);
+        change.replace(item.amendedTo(amendment.text()));
+        item.amendments().stream()
+                .filter(other -> other.state().waits())
+                .forEach(other -> change.replace(other.withState(AmendmentState.OUTDATED)));
+        change.replace(amendment.withState(AmendmentState.ADOPTED));
+        change.step(StepKind.AMENDED, by, amendment.id());
+    }
+
+    private void requireAdoptable(MeetingAmendment amendment) {
+        MeetingItem item = itemOf(amendment);
+        requireUnvoted(item);
+        requireCurrent(amendment);
+        Refusals.require(
+                item.allVotes().allMatch(vote -> vote.outcome() != null),
+                ProposalProblem.VOTE_UNDECIDED,
+                "Another amendment of this item is being voted on. Wait for its result.");
+    }
+
+    private void requireCurrent(MeetingAmendment amendment) {
+        Refusals.require(
+                amendment.baseHash().equals(itemOf(amendment).text().hash()),
+                ProposalProblem.TEXT_CHANGED,
+                "Another amendment has changed the text. This one must be reworded.");
+    }
+
+    /** After the end, only the chair and the secretary enter what was moved in the hall. */
+    private void requireMover(UUID moverId, Participant by) {
+        change.requireLive();
+        if (!by.leads(change.meeting())) {
+            Refusals.require(
+                    moverId.equals(by.id()),
+                    PlatformProblem.FORBIDDEN,
+                    "Only its mover, the chair and the secretary may write an amendment.");
+            change.requireState(MeetingState.NOTICED);
+        }
+    }
+
+    private void requireRoom(Participant by) {
+        Meeting meeting = change.meeting();
+        MeetingLimits.Room room =
+                by.leads(meeting) ? MeetingLimits.Room.OFFICERS : MeetingLimits.Room.MEMBERS;
+        room.require(meeting.items());
+    }
+
+    private static void requireUnvoted(MeetingItem item) {
+        Refusals.require(
+                item.votes().isEmpty(),
+                ProposalProblem.ITEM_VOTED,
+                "The item has been put to the vote, so its text no longer changes.");
+    }
+
+    private static void requireOpen(boolean isOpen) {
+        Refusals.require(
+                isOpen,
+                ProposalProblem.AMENDMENT_DECIDED,
+                "The amendment was decided, withdrawn or put to the vote.");
+    }
+
+    private MeetingAmendment find(UUID id) {
+        return change.meeting()
+                .amendment(id)
+                .orElseThrow(() ->
+                        new ProblemException(
+                                PlatformProblem.NOT_FOUND.with(
+                                        "The meeting has no amendment " + id + ".")));
+    }
+
+    private MeetingItem itemOf(MeetingAmendment amendment) {
+        return change.meeting().itemOf(amendment.id()).orElseThrow();
+    }
+}

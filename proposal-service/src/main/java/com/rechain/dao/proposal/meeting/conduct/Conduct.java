@@ -1,0 +1,97 @@
+package com.rechain.dao.proposal.meeting.conduct;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.space.PublishingFacts;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.runtime.json.TimeText;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.MeetingChange;
+import com.rechain.dao.proposal.meeting.MeetingLimits;
+import com.rechain.dao.proposal.meeting.Participant;
+import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.plan.MeetingItemRequest;
+import com.rechain.dao.proposal.meeting.plan.RuleCompletion;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks and applies the acts of an officer that open no vote. */
+record Conduct(MeetingChange change, Participant by) {
+
+    void appoint(MeetingOfficers officers) {
+        by.requireChairOrAdmin(change.meeting());
+        change.requireUnfinished();
+        change.appoint(officers, by.id());
+    }
+
+    void add(MeetingItemRequest request, PublishingFacts space) {
+        by.requireLeader(change.meeting());
+        change.requireLive();
+        List<FieldError> errors = new ArrayList<>();
+        MeetingItem item =
+                request.item(false, "", errors).orElseThrow(() -> Refusals.invalid(errors));
+        change.add(new RuleCompletion(change.meeting(), space).afterNotice(item), by.id());
+        MeetingLimits.Room.OFFICERS.require(change.meeting().items());
+    }
+
+    void write(MeetingNotesRequest notes) {
+        by.requireLeader(change.meeting());
+        change.requireUnfinished();
+        notes.applyTo(change);
+    }
+
+    void extend(Instant end, Duration longest) {
+        by.requireChair(change.meeting());
+        change.requireState(MeetingState.NOTICED);
+        MeetingDetails details = change.meeting().details();
+        Refusals.require(
+                change.isPostal() && change.now().isBefore(details.endsAt()),
+                ProposalProblem.MEETING_STATE,
+                "Only a postal meeting can be extended, and only before its end.");
+        if (end.isBefore(details.endsAt())) {
+            throw Refusals.invalid(
+                    "endsAt", "later", "It must be later than " + details.endsAt() + ".");
+        }
+        if (end.isAfter(details.startsAt().plus(longest))) {
+            throw Refusals.invalid(
+                    "endsAt",
+                    "voting-period",
+                    "Voting can last at most " + TimeText.inWords(longest) + ".");
+        }
+        if (end.isAfter(details.endsAt())) {
+            change.extend(end, by.id());
+        }
+    }
+
+    void end() {
+        Meeting meeting = change.meeting();
+        by.requireLeader(meeting);
+        change.requireState(MeetingState.NOTICED, MeetingState.ENDED, MeetingState.FINISHED);
+        if (meeting.state() == MeetingState.NOTICED) {
+            if (change.isPostal() && change.now().isBefore(meeting.details().endsAt())) {
+                requireOutcomes();
+            }
+            change.end(by.id());
+        }
+    }
+
+    void finish() {
+        end();
+        if (change.meeting().state() == MeetingState.ENDED) {
+            requireOutcomes();
+            change.finish(by.id());
+        }
+    }
+
+    private void requireOutcomes() {
+        Refusals.require(
+                change.meeting().votes().stream().allMatch(vote -> vote.outcome() != null),
+                ProposalProblem.VOTE_UNDECIDED,
+                "A vote has no result yet. It is open, or waits for its paper ballots or its trustees.");
+    }
+}

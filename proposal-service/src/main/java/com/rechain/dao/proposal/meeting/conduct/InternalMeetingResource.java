@@ -1,0 +1,117 @@
+package com.rechain.dao.proposal.meeting.conduct;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi.Opening;
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.proposal.ProposalConfig;
+import com.rechain.dao.proposal.meeting.MeetingLifecycle;
+import com.rechain.dao.proposal.meeting.Participant;
+import com.rechain.dao.proposal.meeting.reading.MeetingCalendar;
+import com.rechain.dao.proposal.meeting.vote.MeetingVoteService;
+import com.rechain.dao.proposal.proposal.lifecycle.voting.CertifiedResult;
+import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@link MeetingsApi} to the other services. */
+@Path("/internal/v1/meetings/{id}")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalMeetingResource {
+
+    private final MeetingLifecycle meetings;
+    private final MeetingVoteService votes;
+    private final MeetingCalendar calendar;
+    private final ProposalConfig config;
+
+    InternalMeetingResource(
+            MeetingLifecycle meetings,
+            MeetingVoteService votes,
+            MeetingCalendar calendar,
+            ProposalConfig config) {
+        this.meetings = meetings;
+        this.votes = votes;
+        this.calendar = calendar;
+        this.config = config;
+    }
+
+    /** {@link MeetingsApi.Decided} with the types of this service. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record DecidedVote(
+            UUID proposalId, ProposalOutcome outcome, @Nullable CertifiedResult result) {}
+
+    @GET
+    @Operation(hidden = true)
+    public Meeting meeting(@PathParam("id") UUID id) {
+        return meetings.require(id);
+    }
+
+    @GET
+    @Path("/calendar")
+    @Produces(MeetingCalendar.TYPE)
+    @Operation(hidden = true)
+    public Response calendar(@PathParam("id") UUID id) {
+        return calendar.of(meetings.require(id));
+    }
+
+    @POST
+    @Path("/votes")
+    @Operation(hidden = true)
+    public MeetingVoteService.OpenedVote open(@PathParam("id") UUID id, Opening opening) {
+        return votes.open(id, opening);
+    }
+
+    @POST
+    @Path("/results")
+    @Operation(hidden = true)
+    public Meeting decided(@PathParam("id") UUID id, DecidedVote vote) {
+        return votes.decided(
+                id,
+                vote.proposalId(),
+                vote.outcome(),
+                Objects.requireNonNullElse(vote.result(), CertifiedResult.MISSING));
+    }
+
+    @POST
+    @Path("/extend")
+    @Operation(hidden = true)
+    public Meeting extend(@PathParam("id") UUID id, MeetingsApi.Extension extension) {
+        Instant end = extension.endsAt().truncatedTo(ChronoUnit.MICROS);
+        return act(id, extension.by(), conduct -> conduct.extend(end, config.maxVotingPeriod()));
+    }
+
+    @POST
+    @Path("/end")
+    @Operation(hidden = true)
+    public Meeting end(@PathParam("id") UUID id, MeetingsApi.Act act) {
+        return act(id, act.by(), Conduct::end);
+    }
+
+    @POST
+    @Path("/finish")
+    @Operation(hidden = true)
+    public Meeting finish(@PathParam("id") UUID id, MeetingsApi.Act act) {
+        return act(id, act.by(), Conduct::finish);
+    }
+
+    private Meeting act(UUID id, UUID by, Consumer<Conduct> act) {
+        return meetings.change(
+                id, change -> act.accept(new Conduct(change, Participant.signedIn(by))));
+    }
+}

@@ -1,0 +1,44 @@
+package com.rechain.dao.proposal.meeting.plan;
+
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.proposal.meeting.MeetingRows;
+import com.rechain.dao.proposal.proposal.content.WeightAmounts;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Tells user-service which meetings keep a space from changing the decimals of its weights. */
+@Path("/internal/v1/meetings/waiting-with-amounts")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalAmountResource {
+
+    private final MeetingRows meetings;
+
+    InternalAmountResource(MeetingRows meetings) {
+        this.meetings = meetings;
+    }
+
+    /** The titles of unfinished meetings whose locked rules name an amount of weight. */
+    @GET
+    @Operation(hidden = true)
+    public List<String> titles(@QueryParam("spaceId") @NotNull UUID spaceId) {
+        return meetings.unfinished(spaceId)
+                .filter(meeting ->
+                        meeting.items().stream()
+                                .anyMatch(item ->
+                                        item.voting() != null
+                                                && WeightAmounts.areIn(
+                                                        item.voting().rules(), null)))
+                .map(meeting -> meeting.details().title())
+                .toList();
+    }
+}

@@ -1,0 +1,77 @@
+package com.rechain.dao.proposal.meeting.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingRules;
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.proposal.meeting.Motions;
+import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.proposal.content.Wording;
+import com.rechain.dao.proposal.proposal.draft.ContentCheck;
+import com.rechain.dao.proposal.proposal.schema.RulesSchema;
+import com.rechain.dao.tally.rules.SystemName;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** An item of the agenda. A title alone makes a motion under the rules of the space. */
+@Schema(requiredProperties = "title")
+public record MeetingItemRequest(
+        @Schema(minLength = 1, maxLength = 200) @Nullable String title,
+        @Schema(nullable = true, maxLength = 50_000, description = "Markdown.")
+                @Nullable String body,
+        @Schema(
+                        description =
+                                "A heading is not voted on. Its system, choices and rules are ignored.")
+                @Nullable Boolean heading,
+        @Schema(
+                        examples = "basic",
+                        description = "The voting system, as in a proposal. By default, basic.")
+                @Nullable String system,
+        @Schema(maxItems = 500) @Nullable List<@Nullable String> choices,
+        @Schema(
+                        ref = RulesSchema.REFERENCE,
+                        description =
+                                "As in a proposal, but the meeting decides on visibility, ending, invitees, proxies and paper.")
+                @Nullable JsonNode rules) {
+
+    /** The item; empty if it adds errors. Their fields begin with {@code path}. */
+    public Optional<MeetingItem> item(boolean inNotice, String path, List<FieldError> errors) {
+        boolean isHeading = Objects.requireNonNullElse(heading, false);
+        MeetingRules voting =
+                new MeetingRules(
+                        isHeading || system == null ? SystemName.BASIC.code() : system,
+                        isHeading || rules == null || rules.isNull()
+                                ? JsonNodeFactory.instance.objectNode()
+                                : rules,
+                        null);
+        return switch (Motions.check(title, body, isHeading ? null : choices, voting)) {
+            case ContentCheck.Verdict.Invalid(List<FieldError> broken) -> {
+                errors.addAll(Refusals.within(path, broken));
+                yield Optional.empty();
+            }
+            case ContentCheck.Verdict.Valid(Wording wording) -> {
+                MeetingText text =
+                        Motions.text(
+                                wording.title(),
+                                wording.body(),
+                                isHeading ? List.of() : wording.choices());
+                yield Optional.of(
+                        new MeetingItem(
+                                Ids.next(),
+                                text,
+                                null,
+                                isHeading ? null : voting,
+                                inNotice,
+                                "",
+                                List.of(),
+                                List.of()));
+            }
+        };
+    }
+}

@@ -1,0 +1,93 @@
+package com.rechain.dao.proposal.meeting.plan;
+
+import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
+import com.rechain.dao.platform.domain.space.PublishingFacts;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.platform.domain.userservice.IdsRequest;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.MeetingLimits;
+import com.rechain.dao.proposal.meeting.Refusals;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.ProcessingException;
+import jakarta.ws.rs.WebApplicationException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/**
+ * Asks user-service about the space and the officers of a meeting. Call it before the transaction.
+ */
+@ApplicationScoped
+public class PlanningClient {
+
+    private final UserServiceClient users;
+    private final ElectorateApi register;
+    private final Clock clock;
+
+    PlanningClient(UserServiceClient users, @RestClient ElectorateApi register, Clock clock) {
+        this.users = users;
+        this.register = register;
+        this.clock = clock;
+    }
+
+    /** The default rules, decimals and limits of a space, which must be open. */
+    public PublishingFacts facts(UUID spaceId, UUID userId) {
+        PublishingFacts facts =
+                users.publishing(spaceId, userId, clock.instant(), List.of(), true)
+                        .orElseThrow(
+                                () -> new ProblemException(ProposalProblem.membershipUnknown()));
+        if (facts.closedReason() != null) {
+            Refusals.refuse(ProposalProblem.spaceClosed(facts.closedReason()));
+        }
+        return facts;
+    }
+
+    /** The reasons why these people cannot run the meeting. */
+    public List<FieldError> officerErrors(UUID spaceId, MeetingOfficers officers, boolean paper) {
+        if (officers.tellerIds().size() > MeetingLimits.TELLERS) {
+            return List.of(
+                    new FieldError(
+                            "tellerIds",
+                            "count",
+                            "At most %d tellers are allowed.".formatted(MeetingLimits.TELLERS)));
+        }
+        if (paper && officers.all().size() < 2) {
+            return List.of(
+                    new FieldError(
+                            "tellerIds",
+                            "second-officer",
+                            "A second officer must confirm paper ballots. Name a teller."));
+        }
+        Set<UUID> fit = signingIn(spaceId, officers.all());
+        return Stream.of(
+                        Map.entry("chairId", List.of(officers.chairId())),
+                        Map.entry("secretaryId", List.of(officers.secretaryId())),
+                        Map.entry("tellerIds", officers.tellerIds()))
+                .filter(office -> !fit.containsAll(office.getValue()))
+                .map(office ->
+                        new FieldError(
+                                office.getKey(),
+                                "officer",
+                                "An officer must be a member who can sign in."))
+                .toList();
+    }
+
+    private Set<UUID> signingIn(UUID spaceId, List<UUID> ids) {
+        try {
+            return register.registered(spaceId, new IdsRequest(ids)).stream()
+                    .filter(ElectorateApi.RegisterEntry::signsIn)
+                    .map(ElectorateApi.RegisterEntry::id)
+                    .collect(Collectors.toSet());
+        } catch (ProcessingException | WebApplicationException e) {
+            throw new ProblemException(ProposalProblem.membershipUnknown(), e);
+        }
+    }
+}

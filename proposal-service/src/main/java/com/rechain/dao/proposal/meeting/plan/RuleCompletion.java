@@ -1,0 +1,144 @@
+package com.rechain.dao.proposal.meeting.plan;
+
+import static com.rechain.dao.tally.meeting.MeetingRules.ofItem;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingRules;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.space.PublishingFacts;
+import com.rechain.dao.platform.domain.weight.RuleAmounts;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.Motions;
+import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.proposal.lifecycle.ProposalPermissions;
+import com.rechain.dao.proposal.proposal.lifecycle.publishing.RulesOutcome;
+import com.rechain.dao.tally.rules.ChangeOfVote;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.SystemName;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Completes the rules of items: their own values come first, then the meeting's quorum, then the
+ * defaults of the space.
+ */
+public final class RuleCompletion {
+
+    private static final String QUORUM = "quorum";
+
+    private final Meeting meeting;
+    private final PublishingFacts space;
+    private final ObjectNode defaults;
+
+    public RuleCompletion(Meeting meeting, PublishingFacts space) {
+        this.meeting = meeting;
+        this.space = space;
+        defaults =
+                space.settings().settings().defaultRules() instanceof ObjectNode given
+                        ? given.deepCopy()
+                        : JsonNodeFactory.instance.objectNode();
+        defaults.remove(List.of("ending", "visibility", "delegation"));
+        if (meeting.state() != MeetingState.DRAFT) {
+            defaults.remove(QUORUM);
+        }
+        ObjectNode quorum = meeting.details().quorum();
+        if (quorum != null) {
+            JsonNode rules = JsonNodeFactory.instance.objectNode().set(QUORUM, quorum);
+            defaults.set(
+                    QUORUM,
+                    converted(rules, meeting.weightDecimals(), space.scale().decimals())
+                            .get(QUORUM));
+        }
+    }
+
+    /** The quorum of the meeting, in the present decimals of the space. */
+    @Nullable ObjectNode quorum() {
+        return defaults.get(QUORUM) instanceof ObjectNode quorum ? quorum : null;
+    }
+
+    /** The items of a draft with complete rules, in the present decimals of the space. */
+    List<MeetingItem> forNotice() {
+        return IntStream.range(0, meeting.items().size())
+                .mapToObj(i ->
+                        complete(
+                                meeting.items().get(i),
+                                "items[" + i + "].",
+                                meeting.weightDecimals(),
+                                space.scale().decimals()))
+                .toList();
+    }
+
+    /** A new item with complete rules, in the decimals of the notice. */
+    public MeetingItem afterNotice(MeetingItem item) {
+        return complete(item, "", space.scale().decimals(), meeting.weightDecimals());
+    }
+
+    private MeetingItem complete(MeetingItem item, String path, int fromDecimals, int toDecimals) {
+        MeetingRules chosen = item.voting();
+        if (chosen == null) {
+            return item;
+        }
+        // The quorum of an optimistic vote counts objections, so the meeting's cannot replace it.
+        JsonNode inherited =
+                chosen.system().equals(SystemName.OPTIMISTIC.code())
+                        ? defaults.deepCopy().without(QUORUM)
+                        : defaults;
+        Rules rules =
+                switch (RulesOutcome.complete(
+                        Motions.wording(item.text(), chosen),
+                        fromDecimals,
+                        inherited,
+                        space.scale())) {
+                    case RulesOutcome.Complete(Rules complete) ->
+                            underTheMeeting(complete, toDecimals);
+                    case RulesOutcome.Refused(Problem problem) ->
+                            throw new ProblemException(
+                                    problem.because(Refusals.within(path, problem.errors())));
+                };
+        if (rules.isSecret() && !rules.oneMemberOneVote()) {
+            ProposalPermissions.tooHeavyForSecret(space).ifPresent(Refusals::refuse);
+        }
+        return new MeetingItem(
+                item.id(),
+                item.text(),
+                null,
+                Motions.frozen(rules),
+                item.inNotice(),
+                "",
+                List.of(),
+                List.of());
+    }
+
+    private Rules underTheMeeting(Rules rules, int decimals) {
+        Integer limit = meeting.details().proxyLimit();
+        ObjectNode json = rules.toJson();
+        json.putObject("delegation").put("depth", limit != null && limit == 0 ? "0" : "1");
+        json.remove("ending");
+        // The chair ends a vote within seconds, so it has no final minutes.
+        if (rules.changeOfVote() == ChangeOfVote.UNTIL_LAST) {
+            json.put("changeOfVote", ChangeOfVote.UNTIL_CLOSE.code()).remove("finalMinutes");
+        }
+        Rules scaled =
+                Rules.parse(converted(json, space.scale().decimals(), decimals)).orElseThrow();
+        return ofItem(scaled, meeting.details().paper(), limit == null ? 0 : limit);
+    }
+
+    private static JsonNode converted(JsonNode rules, int from, int to) {
+        return switch (RuleAmounts.inRules(rules).convert(from, to)) {
+            case RuleAmounts.Conversion.Converted(JsonNode json) -> json;
+            case RuleAmounts.Conversion.Unfit(String field) ->
+                    throw new ProblemException(
+                            ProposalProblem.WEIGHTS_DO_NOT_FIT.with(
+                                    "`"
+                                            + field
+                                            + "`: the decimals of the space have changed, and cannot hold this amount."));
+        };
+    }
+}

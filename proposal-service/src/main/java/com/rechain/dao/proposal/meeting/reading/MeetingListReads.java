@@ -1,0 +1,125 @@
+package com.rechain.dao.proposal.meeting.reading;
+
+import com.rechain.dao.platform.cache.CacheRegistry;
+import com.rechain.dao.platform.cache.TieredCache;
+import com.rechain.dao.platform.cache.spec.CacheSpec;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.freshness.Freshness;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.proposal.ProposalConfig;
+import com.rechain.dao.proposal.meeting.MeetingLifecycle;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Lists meetings, the newest first. The first page of each space is kept in memory. */
+@Startup
+@ApplicationScoped
+public class MeetingListReads {
+
+    /** One more than the longest page. */
+    private static final int ROWS = 101;
+
+    private static final int BYTES_OF_A_ROW = 600;
+
+    /** How long after its planned end a meeting is taken to be under way. */
+    private static final Duration OVERRUN = Duration.ofDays(1);
+
+    private static final String COLUMNS =
+            "SELECT id, space_id, state, title, form, starts_at, ends_at, place FROM meeting";
+
+    private final TieredCache<UUID, Lists> cache;
+    private final ReplicaReads reads;
+    private final Freshness freshness;
+    private final Clock clock;
+
+    MeetingListReads(
+            CacheRegistry caches,
+            ReplicaReads reads,
+            Freshness freshness,
+            Clock clock,
+            ProposalConfig config) {
+        this.reads = reads;
+        this.freshness = freshness;
+        this.clock = clock;
+        cache =
+                caches.create(
+                        CacheSpec.<UUID, Lists>named("meeting-lists")
+                                .keyedBy("a space's id", UUID::fromString)
+                                .holding(
+                                        "its newest meetings",
+                                        lists -> BYTES_OF_A_ROW * (1 + lists.all().size()))
+                                .living(config.cache().ttl())
+                                .keptUnderLease()
+                                .upTo(config.cache().maximumBytes())
+                                .taggedBy(id -> List.of(MeetingLifecycle.listTag(id)))
+                                .loadedBy((id, required) ->
+                                        reads.read(
+                                                required,
+                                                connection ->
+                                                        Optional.of(
+                                                                lists(
+                                                                        connection,
+                                                                        id,
+                                                                        Ids.AFTER_ALL))))
+                                .oldWithoutPrimary()
+                                .build());
+    }
+
+    /** The meetings of a space with its drafts, and without them. */
+    record Lists(List<MeetingSummary> all, List<MeetingSummary> noticed) {}
+
+    Lists ofSpace(UUID spaceId, UUID before) {
+        return before.equals(Ids.AFTER_ALL)
+                ? freshness.fromCache(required -> cache.get(spaceId, required).find()).orElseThrow()
+                : reads.read(connection -> lists(connection, spaceId, before));
+    }
+
+    /** The meetings of these spaces that lie ahead or are under way. */
+    List<MeetingSummary> current(List<UUID> spaceIds, UUID before) {
+        if (spaceIds.isEmpty()) {
+            return List.of();
+        }
+        return reads.read(connection ->
+                page(
+                        connection,
+                        Sql.of(COLUMNS)
+                                .where(
+                                        "space_id IN " + Sql.marks(spaceIds.size()),
+                                        spaceIds.toArray())
+                                .where(
+                                        "state = 'NOTICED' AND ends_at > ?",
+                                        clock.instant().minus(OVERRUN)),
+                        before));
+    }
+
+    private static Lists lists(Connection connection, UUID spaceId, UUID before)
+            throws SQLException {
+        List<MeetingSummary> all =
+                page(connection, Sql.of(COLUMNS).where("space_id = ?", spaceId), before);
+        boolean hasDrafts = all.stream().anyMatch(meeting -> meeting.state() == MeetingState.DRAFT);
+        return new Lists(
+                all,
+                hasDrafts
+                        ? page(
+                                connection,
+                                Sql.of(COLUMNS).where("space_id = ? AND state <> 'DRAFT'", spaceId),
+                                before)
+                        : all);
+    }
+
+    private static List<MeetingSummary> page(Connection connection, Sql filtered, UUID before)
+            throws SQLException {
+        return filtered.where("id < ?", before)
+                .add(" ORDER BY id DESC LIMIT ?", ROWS)
+                .list(connection, MeetingSummary::read);
+    }
+}

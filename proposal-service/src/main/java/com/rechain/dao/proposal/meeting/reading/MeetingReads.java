@@ -1,0 +1,102 @@
+package com.rechain.dao.proposal.meeting.reading;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.cache.CacheRegistry;
+import com.rechain.dao.platform.cache.TieredCache;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
+import com.rechain.dao.platform.cache.spec.CacheSpec;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.encoding.UncheckedJson;
+import com.rechain.dao.platform.runtime.MemoryFirst;
+import com.rechain.dao.platform.storage.clock.PrimaryTime;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.platform.storage.replica.freshness.Freshness;
+import com.rechain.dao.proposal.ProposalConfig;
+import com.rechain.dao.proposal.meeting.MeetingCalls;
+import com.rechain.dao.proposal.meeting.MeetingLifecycle;
+import com.rechain.dao.proposal.meeting.MeetingRows;
+import com.rechain.dao.proposal.meeting.Refusals;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Reads single meetings from the replica, and keeps their responses in memory. */
+@Startup
+@ApplicationScoped
+public class MeetingReads {
+
+    private final TieredCache<UUID, Shown> cache;
+    private final MeetingRows rows;
+    private final ReplicaReads reads;
+    private final Freshness freshness;
+    private final PrimaryTime time;
+    private final ObjectMapper json;
+
+    MeetingReads(
+            CacheRegistry caches,
+            MeetingRows rows,
+            ReplicaReads reads,
+            Freshness freshness,
+            PrimaryTime time,
+            ObjectMapper json,
+            ProposalConfig config) {
+        this.rows = rows;
+        this.reads = reads;
+        this.freshness = freshness;
+        this.time = time;
+        this.json = json;
+        cache =
+                caches.create(
+                        CacheSpec.<UUID, Shown>named("agendas")
+                                .keyedBy("a meeting's id", UUID::fromString)
+                                .holding(
+                                        "the meeting, and its responses for members and guests",
+                                        shown -> 3 * shown.forMembers().json().length)
+                                .living(config.cache().ttl())
+                                .keptUnderLease()
+                                .upTo(config.cache().maximumBytes())
+                                .taggedBy(id -> List.of(MeetingLifecycle.tag(id)))
+                                .loadedBy(this::load)
+                                .oldWithoutPrimary()
+                                .build());
+    }
+
+    /** A meeting with its responses. Guests are not told how to join. */
+    record Shown(Meeting meeting, PreparedResponse forMembers, PreparedResponse forGuests) {}
+
+    /**
+     * The meeting. If memory has an older version than the caller has heard of, it is loaded again.
+     */
+    Shown require(UUID id, long leastVersion) {
+        Optional<Shown> known = freshness.fromCache(required -> cache.get(id, required).find());
+        if (known.map(shown -> shown.meeting().version()).orElse(0L) < leastVersion) {
+            MemoryFirst.leaveEventLoop();
+            known = cache.get(id, time.latest()).find();
+        }
+        return known.orElseThrow(() -> Refusals.noMeeting(id));
+    }
+
+    private Versioned<Optional<Shown>> load(UUID id, long required) {
+        Versioned<Optional<Meeting>> found =
+                reads.read(required, connection -> rows.find(connection, id));
+        return new Versioned<>(found.version(), found.value().map(this::shown));
+    }
+
+    private Shown shown(Meeting meeting) {
+        ObjectNode forGuests = json.valueToTree(meeting);
+        forGuests.withObjectProperty("details").putNull("joining");
+        return new Shown(
+                meeting,
+                response(meeting, MeetingCalls.etag(meeting), meeting),
+                response(meeting, "\"" + meeting.version() + "-guest\"", forGuests));
+    }
+
+    private PreparedResponse response(Meeting meeting, String etag, Object view) {
+        return PreparedResponse.plain(
+                PreparedResponse.FOREVER, meeting.spaceId(), etag, UncheckedJson.bytes(json, view));
+    }
+}

@@ -1,0 +1,124 @@
+package com.rechain.dao.proposal.meeting.vote;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi.Opening;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.MeetingChange;
+import com.rechain.dao.proposal.meeting.MeetingLifecycle;
+import com.rechain.dao.proposal.meeting.Participant;
+import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.proposal.ProposalRow;
+import com.rechain.dao.proposal.proposal.access.AccessOutcome;
+import com.rechain.dao.proposal.proposal.lifecycle.MeetingVoteEnded;
+import com.rechain.dao.proposal.proposal.lifecycle.stopping.StopService;
+import com.rechain.dao.proposal.proposal.lifecycle.voting.CertifiedResult;
+import com.rechain.dao.proposal.proposal.lifecycle.voting.MeetingProposals;
+import com.rechain.dao.proposal.proposal.publication.Publication;
+import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
+import com.rechain.dao.proposal.space.permission.SpacePermissions;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.transaction.Transactional;
+import java.util.UUID;
+
+/** Changes a meeting and the proposals of its votes in one transaction. */
+@ApplicationScoped
+public class MeetingVoteService {
+
+    private final MeetingLifecycle meetings;
+    private final MeetingProposals proposals;
+    private final SpacePermissions spaces;
+    private final StopService stops;
+
+    MeetingVoteService(
+            MeetingLifecycle meetings,
+            MeetingProposals proposals,
+            SpacePermissions spaces,
+            StopService stops) {
+        this.stops = stops;
+        this.meetings = meetings;
+        this.proposals = proposals;
+        this.spaces = spaces;
+    }
+
+    /** The published vote, and the meeting with it. */
+    public record OpenedVote(Meeting meeting, Publication publication) {}
+
+    public OpenedVote open(UUID id, Opening opening) {
+        spaces.closed(meetings.require(id).spaceId()).ifPresent(Refusals::refuse);
+        Meeting meeting =
+                meetings.change(
+                        id,
+                        change ->
+                                new VoteOrder(change)
+                                        .open(opening)
+                                        .ifPresent(vote -> publish(vote, change)));
+        UUID proposalId = VoteOrder.votesOn(meeting, opening.subjectId()).getLast().proposalId();
+        return new OpenedVote(meeting, Publication.of(proposals.find(proposalId).orElseThrow()));
+    }
+
+    /** Publishes all items of a postal meeting, in the transaction of its notice. */
+    public void openAll(MeetingChange change, UUID by) {
+        new VoteOrder(change).openAll(by).forEach(vote -> publish(vote, change));
+    }
+
+    public Meeting decided(
+            UUID id, UUID proposalId, ProposalOutcome outcome, CertifiedResult result) {
+        ProposalRow vote =
+                proposals
+                        .find(proposalId)
+                        .filter(row ->
+                                row.meeting() != null && row.meeting().meetingId().equals(id))
+                        .orElseThrow(
+                                () -> new ProblemException(AccessOutcome.notFound(proposalId)));
+        if (outcome.isFinal()) {
+            proposals.decided(vote, outcome, result);
+        }
+        return meetings.require(id);
+    }
+
+    /** Calls a meeting off, with the votes of a postal one. Repeating it changes nothing. */
+    @Transactional
+    public Meeting callOff(Meeting seen, String reason, Participant by) {
+        seen.votes().forEach(vote -> proposals.lock(vote.proposalId()));
+        Meeting canceled = meetings.change(seen.id(), change -> callOff(change, reason, by));
+        canceled.votes().forEach(vote -> stops.cancelUndecided(vote.proposalId(), by.id(), reason));
+        return canceled;
+    }
+
+    private static void callOff(MeetingChange change, String reason, Participant by) {
+        Meeting meeting = change.meeting();
+        by.requireChairOrAdmin(meeting);
+        if (meeting.state() == MeetingState.CANCELED) {
+            return;
+        }
+        change.requireState(MeetingState.NOTICED);
+        boolean isUndecided =
+                change.isPostal()
+                        ? change.now().isBefore(meeting.details().endsAt())
+                                && meeting.votes().stream()
+                                        .allMatch(vote ->
+                                                vote.outcome() == null
+                                                        || vote.outcome()
+                                                                .equals(MeetingVote.CANCELED))
+                        : meeting.votes().isEmpty();
+        Refusals.require(
+                isUndecided,
+                ProposalProblem.ITEM_VOTED,
+                "The meeting has voted, so it cannot be called off. End it, and finish its minutes.");
+        meeting.votes().forEach(vote -> change.replace(vote.decided(MeetingVote.CANCELED, null)));
+        change.cancel(reason, by.id());
+    }
+
+    void follow(@Observes MeetingVoteEnded ended) {
+        meetings.change(ended.meetingId(), change -> new VoteOrder(change).ended(ended));
+    }
+
+    private void publish(VoteOrder.NewVote vote, MeetingChange change) {
+        proposals.publish(
+                vote.proposalId(), change.meeting(), vote.wording(), vote.part(), change.now());
+    }
+}

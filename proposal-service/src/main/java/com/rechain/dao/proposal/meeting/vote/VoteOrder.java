@@ -1,0 +1,281 @@
+package com.rechain.dao.proposal.meeting.vote;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment.AmendmentState;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingMotion;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.meeting.MeetingVote.VoteKind;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi.Opening;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.MeetingChange;
+import com.rechain.dao.proposal.meeting.MeetingLimits;
+import com.rechain.dao.proposal.meeting.Motions;
+import com.rechain.dao.proposal.meeting.Participant;
+import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.amendment.Amendments;
+import com.rechain.dao.proposal.proposal.content.VotingSystems;
+import com.rechain.dao.proposal.proposal.content.Wording;
+import com.rechain.dao.proposal.proposal.draft.ContentCheck;
+import com.rechain.dao.proposal.proposal.lifecycle.MeetingVoteEnded;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of order for votes: what can be put to the vote, and what follows from an outcome. */
+public final class VoteOrder {
+
+    /** How long a vote lasts if the chair does not close it. */
+    private static final Duration LONGEST = Duration.ofHours(2);
+
+    private final MeetingChange change;
+
+    public VoteOrder(MeetingChange change) {
+        this.change = change;
+    }
+
+    /** A vote that is on the agenda now, and must be published. */
+    public record NewVote(UUID proposalId, Wording wording, MeetingPart part) {}
+
+    /** The votes on an item or an amendment. */
+    static List<MeetingVote> votesOn(Meeting meeting, UUID subjectId) {
+        return meeting.item(subjectId)
+                .filter(item -> item.voting() != null)
+                .map(MeetingItem::votes)
+                .or(() -> meeting.amendment(subjectId).map(MeetingAmendment::votes))
+                .orElseThrow(() ->
+                        Refusals.invalid(
+                                "subjectId",
+                                "agenda",
+                                "The agenda has no motion, election or amendment with this id."));
+    }
+
+    /** Opens a vote in a live meeting; empty if the subject's last vote has no outcome yet. */
+    public Optional<NewVote> open(Opening opening) {
+        requireAllowed(opening);
+        Meeting meeting = change.meeting();
+        List<MeetingVote> earlier = votesOn(meeting, opening.subjectId());
+        if (!earlier.isEmpty() && earlier.getLast().outcome() == null) {
+            requireSame(opening, earlier.getLast());
+            return Optional.empty();
+        }
+        requireInOrder(opening);
+        MeetingLimits.requireAtMost(MeetingLimits.VOTES, meeting.votes().size() + 1, "votes");
+        VoteKind kind = kind(opening.kind(), earlier);
+        MeetingMotion motion =
+                kind == VoteKind.SECOND_ROUND ? secondRound(earlier) : motion(opening.subjectId());
+        if (kind == VoteKind.FIRST) {
+            Refusals.requireSeen(motion.text(), Refusals.required("textHash", opening.textHash()));
+        }
+        change.keepTextVersion();
+        return Optional.of(add(opening, kind, motion));
+    }
+
+    /** Opens every item of a postal meeting. */
+    List<NewVote> openAll(UUID by) {
+        List<NewVote> opened = new ArrayList<>();
+        for (MeetingItem item : change.meeting().items()) {
+            if (item.voting() != null) {
+                opened.add(
+                        add(
+                                new Opening(by, item.id(), null, VoteKind.FIRST, List.of(), null),
+                                VoteKind.FIRST,
+                                motion(item.id())));
+            }
+        }
+        return opened;
+    }
+
+    /** Notes the outcome of a vote. Only the first report counts. */
+    public void ended(MeetingVoteEnded ended) {
+        Optional<MeetingVote> open =
+                change.meeting().vote(ended.proposalId()).filter(vote -> vote.outcome() == null);
+        if (open.isEmpty()) {
+            return;
+        }
+        MeetingText text = change.meeting().itemOf(ended.proposalId()).orElseThrow().text();
+        Wording second = change.isPostal() ? null : ended.secondRound();
+        MeetingVote decided =
+                open.get()
+                        .decided(
+                                ended.outcome(),
+                                second == null
+                                        ? null
+                                        : new MeetingMotion(
+                                                Motions.text(
+                                                        text.title(),
+                                                        text.body(),
+                                                        second.choices()),
+                                                Motions.frozen(VotingSystems.rulesOf(second))));
+        change.replace(decided);
+        Optional<MeetingAmendment> amendment =
+                change.meeting().itemOf(ended.proposalId()).orElseThrow().amendments().stream()
+                        .filter(any -> any.votes().contains(decided))
+                        .findFirst();
+        if (amendment.isPresent()) {
+            new Amendments(change).voted(amendment.get(), ended.outcome());
+        } else if (second == null) {
+            change.keepTextVersion();
+        }
+    }
+
+    private void requireAllowed(Opening opening) {
+        change.requireLive();
+        Meeting meeting = change.meeting();
+        Participant by = Participant.signedIn(opening.by());
+        Instant heldAt = opening.heldAt();
+        if (heldAt == null) {
+            by.requireChair(meeting);
+            change.requireState(MeetingState.NOTICED);
+            return;
+        }
+        by.requireOfficer(meeting);
+        if (opening.kind() == VoteKind.AGAIN) {
+            by.requireChair(meeting);
+        }
+        if (!meeting.details().paper()) {
+            throw Refusals.invalid(
+                    "heldAt",
+                    "paper",
+                    "The notice does not allow paper, so no vote can be entered afterwards.");
+        }
+        if (heldAt.isBefore(meeting.steps().getFirst().at()) || !heldAt.isBefore(change.now())) {
+            throw Refusals.invalid("heldAt", "held-at", "It must be between the notice and now.");
+        }
+    }
+
+    private static void requireSame(Opening repeated, MeetingVote running) {
+        Refusals.require(
+                Set.copyOf(repeated.excluded()).equals(Set.copyOf(running.excluded()))
+                        && Objects.equals(repeated.heldAt(), running.heldAt()),
+                ProposalProblem.VOTE_UNDECIDED,
+                "A vote on it, with other exclusions or another time, has no result yet.");
+    }
+
+    /** Officers note times to the minute. */
+    private void requireInOrder(Opening opening) {
+        Instant heldAt = opening.heldAt();
+        if (heldAt != null
+                && change.meeting()
+                        .itemOf(opening.subjectId())
+                        .orElseThrow()
+                        .allVotes()
+                        .filter(vote -> !MeetingVote.CANCELED.equals(vote.outcome()))
+                        .map(vote -> Objects.requireNonNullElse(vote.heldAt(), vote.openedAt()))
+                        .anyMatch(earlier ->
+                                heldAt.isBefore(earlier.truncatedTo(ChronoUnit.MINUTES)))) {
+            throw Refusals.invalid(
+                    "heldAt", "held-at", "It must not be before an earlier vote on this item.");
+        }
+    }
+
+    /** A repeated second round is a second round again. */
+    private static VoteKind kind(VoteKind asked, List<MeetingVote> earlier) {
+        MeetingVote last = earlier.isEmpty() ? null : earlier.getLast();
+        if (asked == VoteKind.SECOND_ROUND) {
+            Refusals.require(
+                    last != null && last.secondRound() != null,
+                    ProposalProblem.NO_SECOND_ROUND,
+                    "The last vote has left no tie and no seat that its rules fill by a second round.");
+            return asked;
+        }
+        if (last == null) {
+            return VoteKind.FIRST;
+        }
+        Refusals.require(
+                asked == VoteKind.AGAIN || MeetingVote.CANCELED.equals(last.outcome()),
+                ProposalProblem.ITEM_VOTED,
+                "It has been voted on. To repeat the vote, send the kind AGAIN.");
+        return last.kind() == VoteKind.SECOND_ROUND ? VoteKind.SECOND_ROUND : VoteKind.AGAIN;
+    }
+
+    /** The last vote that is no second round has called for it. */
+    private static MeetingMotion secondRound(List<MeetingVote> earlier) {
+        return earlier.reversed().stream()
+                .filter(vote -> vote.kind() != VoteKind.SECOND_ROUND)
+                .findFirst()
+                .map(MeetingVote::secondRound)
+                .orElseThrow();
+    }
+
+    private MeetingMotion motion(UUID subjectId) {
+        MeetingAmendment amendment = change.meeting().amendment(subjectId).orElse(null);
+        if (amendment != null) {
+            new Amendments(change).requireVotable(amendment);
+            return new MeetingMotion(amendment.text(), amendment.voting());
+        }
+        MeetingItem item = change.meeting().item(subjectId).orElseThrow();
+        Refusals.require(
+                item.amendments().stream()
+                        .map(MeetingAmendment::state)
+                        .noneMatch(state -> state.waits() || state == AmendmentState.VOTING),
+                ProposalProblem.AMENDMENT_UNDECIDED,
+                "An amendment of this item is not decided yet. Decide it first.");
+        return new MeetingMotion(item.text(), Objects.requireNonNull(item.voting()));
+    }
+
+    private NewVote add(Opening opening, VoteKind kind, MeetingMotion motion) {
+        Meeting meeting = change.meeting();
+        MeetingItem item = meeting.itemOf(opening.subjectId()).orElseThrow();
+        MeetingAmendment amendment = meeting.amendment(opening.subjectId()).orElse(null);
+        Instant heldAt = opening.heldAt();
+        MeetingText text = motion.text();
+        MeetingVote vote =
+                new MeetingVote(
+                        Ids.next(),
+                        kind,
+                        text.hash(),
+                        change.now(),
+                        heldAt,
+                        opening.excluded(),
+                        null,
+                        null,
+                        "");
+        if (amendment == null) {
+            change.replace(item.withVotes(MeetingChange.appended(item.votes(), vote)));
+        } else {
+            change.replace(
+                    amendment
+                            .withState(AmendmentState.VOTING)
+                            .withVotes(MeetingChange.appended(amendment.votes(), vote)));
+            text = Motions.text(text.title(), text.body(), ContentCheck.BASIC_CHOICES);
+        }
+        change.step(StepKind.OPENED, opening.by(), vote.proposalId());
+        MeetingPart part =
+                new MeetingPart(
+                        meeting.id(),
+                        item.id(),
+                        amendment == null ? null : amendment.id(),
+                        kind,
+                        meeting.details().form(),
+                        item.inNotice(),
+                        heldAt,
+                        vote.excluded());
+        return new NewVote(
+                vote.proposalId(), scheduled(Motions.wording(text, motion.voting()), heldAt), part);
+    }
+
+    private Wording scheduled(Wording wording, @Nullable Instant heldAt) {
+        if (heldAt != null) {
+            return wording.during(heldAt, heldAt.plus(1, ChronoUnit.MICROS));
+        }
+        MeetingDetails details = change.meeting().details();
+        return change.isPostal()
+                ? wording.during(details.startsAt(), details.endsAt())
+                : wording.during(change.now(), change.now().plus(LONGEST));
+    }
+}
