@@ -48,13 +48,22 @@ public final class DemoData {
         List<DemoVote> ending = new ArrayList<>(holdShortVotes(first, longer));
         first.decorate();
         openVotes(first, ProposalScript::hasPictures);
+        holdMeeting(script.spaces().getFirst(), first);
         for (SpaceScript space : script.spaces().subList(1, script.spaces().size())) {
             DemoCommunity community = DemoCommunity.found(space, people);
             community.decorate();
             openVotes(community, _ -> true);
             ending.addAll(holdShortVotes(community, longer));
+            holdMeeting(space, community);
         }
         ending.forEach(DemoVote::finish);
+    }
+
+    private void holdMeeting(SpaceScript space, DemoCommunity community) {
+        if (space.meeting() != null) {
+            DemoMeeting.hold(
+                    space.meeting(), community, script.signIn().handles(), clock.instant());
+        }
     }
 
     /** Publishes the proposals whose votes last for days, and then adds their ballots. */

@@ -130,7 +130,7 @@ final class DemoVote {
     }
 
     /** Sends a request that the client may repeat without doing the same thing twice. */
-    private static Reply once(ApiClient api, String path, Map<String, Object> body) {
+    static Reply once(ApiClient api, String path, Map<String, Object> body) {
         return api.with("Idempotency-Key", UUID.randomUUID().toString()).post(path, body).orFail();
     }
 }

@@ -26,6 +26,7 @@ public record SpaceScript(
         List<Delegation> delegations,
         List<Letter> invitations,
         List<Letter> joinRequests,
+        @Nullable MeetingScript meeting,
         List<ProposalScript> proposals) {
 
     public SpaceScript {

@@ -15,6 +15,8 @@ import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +73,24 @@ class DemoIT {
         Waiting.until(
                 () -> items(member, "/api/v1/users/me/pending-votes"), votes -> !votes.isEmpty());
         assertThat(items(member, "/api/v1/users/me/invitations")).hasSize(1);
+    }
+
+    @Test
+    void aMeetingIsUnderWayAndItsOpenVoteWaitsForDays() {
+        ApiClient member = signIn(SCRIPT.signIn().member());
+        String path =
+                "/api/v1/meetings/"
+                        + items(member, "/api/v1/meetings?mine=true").at("/0/id").asText();
+
+        JsonNode floor = member.get(path + "/floor").orFail().json();
+
+        assertThat(floor.path("votes").findValuesAsText("phase"))
+                .containsExactly("CLOSED", "ACTIVE");
+        assertThat(floor.at("/votes/0/outcome").asText()).isEqualTo("SUCCEEDED");
+        assertThat(Instant.parse(floor.at("/vote/endsAt").asText()))
+                .isAfter(Instant.now().plus(Duration.ofDays(7)));
+        assertThat(member.get(path + "/floor/me").orFail().json().path("present").asBoolean())
+                .isTrue();
     }
 
     @Test
