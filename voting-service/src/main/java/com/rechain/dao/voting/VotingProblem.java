@@ -2,7 +2,7 @@ package com.rechain.dao.voting;
 
 import com.rechain.dao.platform.problem.ProblemType;
 
-/** The errors that only voting-service sends. */
+/** The errors of voting-service. It passes those about an agenda on from proposal-service. */
 public enum VotingProblem implements ProblemType {
     NOT_ELIGIBLE(403, "You have no vote on this proposal"),
     RESULT_NOT_READY(404, "There is no certified result yet"),
@@ -11,6 +11,29 @@ public enum VotingProblem implements ProblemType {
     ALREADY_VOTED(409, "Your ballot on this proposal cannot be changed"),
     WITHDRAWAL_NOT_ALLOWED(409, "The rules of this proposal do not allow withdrawing a ballot"),
     SECRET_VOTE(409, "The ballots of this vote are secret"),
+    SHEET_CHANGED(409, "The sheet has changed since you read it"),
+    SHEET_NOT_DUE(409, "The vote does not wait for its sheet yet"),
+    SHEET_CLOSED(409, "The vote takes no paper"),
+    SHEET_NOT_HANDED_OVER(409, "The sheet has not been handed over"),
+    SHEET_NOT_EMPTY(409, "A sheet with rows cannot be waived"),
+    INVALID_SHEET(422, "The sheet does not fit the vote"),
+    NOT_PRESENT(403, "You are not checked in at the meeting"),
+    SECOND_OFFICER_NEEDED(403, "Another officer must confirm this"),
+    JOIN_CLOSED(409, "You cannot check yourself in now"),
+    JOURNAL_FULL(409, "The journal of the meeting takes no more entries"),
+    PROXY_LIMIT(409, "The holder cannot take another proxy"),
+    PROXY_CHAIN(409, "The holder has given their own proxy"),
+    PROXY_CHANGED(409, "The proxy no longer waits for a confirmation"),
+    VOTE_OPEN(409, "Another vote of the meeting is open"),
+    MEETING_STATE(409, "The state of the meeting does not allow this"),
+    MEETING_FULL(409, "The meeting has reached one of its limits"),
+    TEXT_CHANGED(409, "The text has changed since you read it"),
+    AMENDMENT_UNDECIDED(409, "An amendment must be decided first"),
+    AMENDMENT_DECIDED(409, "The amendment is no longer open"),
+    ITEM_VOTED(409, "The item has been put to the vote"),
+    VOTE_UNDECIDED(409, "A vote of the meeting has no result yet"),
+    NO_SECOND_ROUND(409, "The result does not call for a second round"),
+    SPACE_CLOSED(409, "The space is closed"),
     INVALID_BALLOT(422, "The ballot breaks a rule of its voting system"),
     INVALID_TRUSTEE_MESSAGE(
             422, "A trustee's message does not have its form, or its proof is false"),

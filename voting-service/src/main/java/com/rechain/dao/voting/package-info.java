@@ -9,6 +9,7 @@
  *   <li>{@code counting}: the running tally, closing, the certified result and its archive.
  *   <li>{@code casting}: the way of a ballot from the request to the receipt.
  *   <li>{@code overview}: lists of votes and voters, and live streams.
+ *   <li>{@code meeting}: the desk, the chair, the tellers and the stream of a general meeting.
  * </ol>
  *
  * <p>A published proposal gets a box from {@link

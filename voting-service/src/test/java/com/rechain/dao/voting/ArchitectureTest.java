@@ -26,7 +26,8 @@ class ArchitectureTest {
                     "secret",
                     "counting",
                     "casting",
-                    "overview");
+                    "overview",
+                    "meeting");
 
     @ArchTest static final ArchRule NO_CYCLES = PackageRules.noCycles("com.rechain.dao.voting");
 

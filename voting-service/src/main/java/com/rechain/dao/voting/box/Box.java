@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.box;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
@@ -11,6 +12,7 @@ import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.ballot.WeightedPatternTally;
 import com.rechain.dao.tally.exact.Rational;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.meeting.Urn;
 import com.rechain.dao.tally.outcome.Arithmetic;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligibility;
@@ -25,11 +27,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ballot box of a vote: its choices, rules and times as they were published. They never change.
  *
  * @param scheduledEnd the end as it was published; {@link BoxStatus#endsAt} has the current one
+ * @param meeting its place in a meeting; null for a vote by itself
  */
 public record Box(
         UUID proposalId,
@@ -40,7 +44,8 @@ public record Box(
         Instant startsAt,
         Instant scheduledEnd,
         Instant publishedAt,
-        List<String> labels) {
+        List<String> labels,
+        @Nullable MeetingPart meeting) {
 
     /** The length of a counter's key in the database, minus the length of a weight. */
     private static final int LONGEST_CHOICE = 2_500;
@@ -72,7 +77,8 @@ public record Box(
                 startsAt,
                 scheduledEnd,
                 publishedAt,
-                List.of());
+                List.of(),
+                null);
     }
 
     public VotingSystem system() {
@@ -116,9 +122,14 @@ public record Box(
         if (rules.isSecret()) {
             return SECRET_COUNTER;
         }
-        return system().countsByWeight()
+        return system().countsByWeight() && !isInUrn(choice)
                 ? WeightedPatternTally.counter(valid(choice), weight)
                 : choice;
+    }
+
+    /** Whether a stored choice stands for slips or hands that were counted without names. */
+    public static boolean isInUrn(String stored) {
+        return stored.startsWith("{\"" + Urn.FIELD);
     }
 
     /** Parses a stored choice. */

@@ -1,8 +1,10 @@
 package com.rechain.dao.voting.box;
 
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
@@ -57,7 +59,8 @@ public final class BoxCreation {
                 published.startsAt(),
                 published.endsAt(),
                 published.publishedAt(),
-                published.labels() == null ? List.of() : published.labels());
+                published.labels() == null ? List.of() : published.labels(),
+                published.meeting());
     }
 
     /**
@@ -88,15 +91,20 @@ public final class BoxCreation {
     }
 
     private static VoteRecord logRecord(Box box, ProposalPublished published) {
-        return new VoteRecord(VoteRecord.Kind.PUBLISHED, box.proposalId())
-                .with(VoteRecord.LOG_FORMAT, 2)
-                .with("spaceId", box.spaceId())
-                .with("title", published.title())
-                .with("bodyHash", published.bodyHash())
-                .with("actionsHash", published.actionsHash())
-                .withAll("choices", box.choices())
-                .with("rulesHash", box.rulesHash())
-                .with("startsAt", box.startsAt())
-                .with("endsAt", box.scheduledEnd());
+        MeetingPart part = box.meeting();
+        VoteRecord record =
+                new VoteRecord(VoteRecord.Kind.PUBLISHED, box.proposalId())
+                        .with(VoteRecord.LOG_FORMAT, 2)
+                        .with("spaceId", box.spaceId())
+                        .with("title", published.title())
+                        .with("bodyHash", published.bodyHash())
+                        .with("actionsHash", published.actionsHash())
+                        .withAll("choices", box.choices())
+                        .with("rulesHash", box.rulesHash())
+                        .with("startsAt", box.startsAt())
+                        .with("endsAt", box.scheduledEnd());
+        return part == null
+                ? record
+                : MeetingRecords.published(record, part.meetingId(), part.heldAt());
     }
 }

@@ -22,13 +22,13 @@ public final class BoxRows {
     private static final String INSERT =
             """
             INSERT INTO box (proposal_id, space_id, choices, rules, rules_hash, starts_at, ends_at, scheduled_ends_at,
-                state, published_at, labels, title)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, 'WAITING', ?, ?, ?) ON DUPLICATE KEY UPDATE space_id = space_id\
+                state, published_at, labels, title, meeting)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, 'WAITING', ?, ?, ?, ?) ON DUPLICATE KEY UPDATE space_id = space_id\
             """;
     private static final String FIND =
             """
             SELECT proposal_id, space_id, choices, rules, rules_hash, starts_at, COALESCE(scheduled_ends_at, ends_at),
-                published_at, labels
+                published_at, labels, meeting
             FROM box WHERE proposal_id = ?\
             """;
     private static final String STATUS =
@@ -48,7 +48,7 @@ public final class BoxRows {
     private static final String CANCEL =
             """
             UPDATE box SET state = 'CANCELED'
-            WHERE proposal_id = ? AND state IN ('WAITING', 'OPEN', 'TALLYING', 'DECRYPTING', 'HELD')\
+            WHERE proposal_id = ? AND state IN ('WAITING', 'OPEN', 'AWAITING_PAPER', 'TALLYING', 'DECRYPTING', 'HELD')\
             """;
     private static final String ADD_TITLE =
             "UPDATE box SET title = ? WHERE proposal_id = ? AND title IS NULL";
@@ -74,6 +74,7 @@ public final class BoxRows {
                 .with(box.rules().canonical(), box.rulesHash(), box.startsAt())
                 .with(box.scheduledEnd(), box.scheduledEnd(), box.publishedAt())
                 .with(TextListJson.json(box.labels()), title)
+                .with(box.meeting() == null ? null : MeetingPartJson.json(box.meeting()))
                 .update(connection);
     }
 
@@ -90,6 +91,16 @@ public final class BoxRows {
     public static Optional<BoxStatus> status(Connection connection, UUID proposalId)
             throws SQLException {
         return statuses(List.of(proposalId), "").first(connection, BoxRows::status);
+    }
+
+    /**
+     * The statuses of one or more boxes. They may be in several shards, so it must not run in a
+     * transaction.
+     */
+    public static Map<UUID, BoxStatus> statuses(Connection connection, Collection<UUID> proposalIds)
+            throws SQLException {
+        return statuses(proposalIds, "").list(connection, BoxRows::status).stream()
+                .collect(Collectors.toMap(BoxStatus::proposalId, status -> status));
     }
 
     /**
@@ -186,8 +197,12 @@ public final class BoxRows {
                 row.getBoolean(6));
     }
 
-    /** The box in the first nine columns of a row, which must be in this order. */
+    /**
+     * The box in the first nine columns of a row, which must be in this order, and in the column
+     * {@code meeting}.
+     */
     public static Box read(ResultSet row) throws SQLException {
+        String meeting = row.getString("meeting");
         return new Box(
                 Columns.id(row, 1),
                 Columns.id(row, 2),
@@ -197,6 +212,7 @@ public final class BoxRows {
                 Columns.instant(row, 6),
                 Columns.instant(row, 7),
                 Columns.instant(row, 8),
-                TextListJson.read(row.getString(9)));
+                TextListJson.read(row.getString(9)),
+                meeting == null ? null : MeetingPartJson.read(meeting));
     }
 }

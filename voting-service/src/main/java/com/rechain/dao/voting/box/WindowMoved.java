@@ -37,6 +37,8 @@ public record WindowMoved(
         /** No later ballot could have changed the outcome. */
         DECIDED,
         /** The super-quorum was reached, so the vote ended at once. */
-        SUPER_QUORUM
+        SUPER_QUORUM,
+        /** The chair has closed or extended the vote. */
+        CHAIR
     }
 }

@@ -6,7 +6,8 @@
  *
  * <p>{@code intake} applies the events of other services; {@code proposal} and {@code space} hold
  * their data. {@code electorate} knows who may vote, {@code access} who may look, and {@code
- * candidate} who has withdrawn. {@code ballot} has the contents of a box.
+ * candidate} who has withdrawn. {@code ballot} has the contents of a box. {@code meeting}, {@code
+ * attendance} and {@code paper} add the journal and the sheet for a vote of a meeting.
  */
 @NullMarked
 package com.rechain.dao.voting.box;

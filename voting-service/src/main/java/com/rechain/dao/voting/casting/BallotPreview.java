@@ -23,7 +23,8 @@ public record BallotPreview(
                             "NOT_ELIGIBLE",
                             "NO_WEIGHT_LEFT",
                             "ALREADY_VOTED",
-                            "NOT_OPEN"
+                            "NOT_OPEN",
+                            "NOT_PRESENT"
                         })
                 String outcome,
         @Schema(
@@ -33,6 +34,10 @@ public record BallotPreview(
         @Schema(description = "The revision that it would replace, or that cannot be replaced")
                 @Nullable Integer replaces,
         @Schema(ref = "VoteState") @Nullable String state) {
+
+    static BallotPreview notPresent(Choice choice) {
+        return new BallotPreview(choice.canonical(), "NOT_PRESENT", null, null, null);
+    }
 
     static BallotPreview of(Choice choice, BallotDecision ruling) {
         String text = choice.canonical();

@@ -120,6 +120,7 @@ public class BallotResource {
             content = @Content(schema = @Schema(implementation = Receipt.class)))
     @Problems("malformed-request: the body or the idempotency key does not have the expected form")
     @Problems("not-eligible: no weight in the frozen electorate")
+    @Problems("not-present: you are not checked in at the meeting of this vote")
     @Problems("not-found: no such proposal, or you may not see it")
     @Problems("already-voted, with revision and castAt")
     @Problems("no-weight-left: everyone who delegated weight to you has voted in person")
@@ -166,6 +167,7 @@ public class BallotResource {
         return switch (outcome) {
             case SubmitOutcome.Invalid(Fault broken) -> responses.invalid(broken);
             case SubmitOutcome.Busy _ -> responses.busy();
+            case SubmitOutcome.NotPresent _ -> responses.notPresent();
             case SubmitOutcome.Decided(CastResponse response) -> responses.of(response);
         };
     }
@@ -215,7 +217,7 @@ public class BallotResource {
             summary = "What would happen if I cast this ballot now",
             description =
                     "Writes nothing, and the result may change. The outcome is FIRST, REPLACE or REPEAT if the ballot would be accepted; otherwise"
-                            + " NOT_ELIGIBLE, NO_WEIGHT_LEFT, ALREADY_VOTED or NOT_OPEN.")
+                            + " NOT_ELIGIBLE, NO_WEIGHT_LEFT, ALREADY_VOTED, NOT_OPEN or NOT_PRESENT.")
     @APIResponseSchema(value = BallotPreview.class, responseDescription = "The preview")
     @Problems("not-found: no such proposal, or you may not see it")
     @Problems("invalid-ballot, with field and rule")

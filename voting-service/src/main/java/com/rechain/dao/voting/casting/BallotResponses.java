@@ -121,6 +121,12 @@ public class BallotResponses {
                         .retryAfter(RETRY_AFTER));
     }
 
+    Response notPresent() {
+        return problem(
+                VotingProblem.NOT_PRESENT.with(
+                        "Only members who attend the meeting can vote. Join it, or ask the desk to check you in."));
+    }
+
     Response noBallot() {
         return problem(PlatformProblem.NOT_FOUND.with("You have cast no ballot on this proposal."));
     }

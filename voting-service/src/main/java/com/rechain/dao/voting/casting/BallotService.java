@@ -51,6 +51,7 @@ public class BallotService {
 
     private final InviteeBallotWriter writer;
     private final SecretBallotCheck secrets;
+    private final PresenceCheck presence;
     private final TallyAnnouncer announcer;
     private final VoteChanges changes;
     private final BallotReads ballots;
@@ -64,6 +65,7 @@ public class BallotService {
     BallotService(
             InviteeBallotWriter writer,
             SecretBallotCheck secrets,
+            PresenceCheck presence,
             TallyAnnouncer announcer,
             VoteChanges changes,
             BallotReads ballots,
@@ -77,6 +79,7 @@ public class BallotService {
         this.writes = writes;
         this.writer = writer;
         this.secrets = secrets;
+        this.presence = presence;
         this.announcer = announcer;
         this.changes = changes;
         this.ballots = ballots;
@@ -105,14 +108,15 @@ public class BallotService {
             SubmittedBallot cast =
                     SubmittedBallot.secret(
                             box, voterId, encrypted, clock.instant(), keyed, traceparent());
-            return submitSecret(byLink ? cast.withLink() : cast, encrypted);
+            return presence.ifPresent(
+                    byLink ? cast.withLink() : cast, ballot -> submitSecret(ballot, encrypted));
         }
         return switch (box.check(request.choice())) {
             case BallotCheck.Invalid(Fault broken) ->
                     CompletableFuture.completedStage(new Invalid(broken));
             case BallotCheck.Valid(Choice choice) -> {
                 SubmittedBallot cast = cast(box, voterId, choice, request.reason(), key);
-                yield write(byLink ? cast.withLink() : cast);
+                yield presence.ifPresent(byLink ? cast.withLink() : cast, this::write);
             }
         };
     }
@@ -171,7 +175,10 @@ public class BallotService {
             case BallotCheck.Invalid(Fault broken) -> new PreviewOutcome.Invalid(broken);
             case BallotCheck.Valid(Choice choice) -> {
                 SubmittedBallot cast = cast(box, voterId, choice, request.reason(), null);
-                yield new PreviewOutcome.Previewed(BallotPreview.of(choice, rule(cast)));
+                yield new PreviewOutcome.Previewed(
+                        presence.refuses(cast)
+                                ? BallotPreview.notPresent(choice)
+                                : BallotPreview.of(choice, rule(cast)));
             }
         };
     }

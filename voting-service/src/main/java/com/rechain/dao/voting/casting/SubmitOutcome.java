@@ -12,6 +12,9 @@ public sealed interface SubmitOutcome {
     /** Too many secret ballots wait for the check of their proofs. */
     record Busy() implements SubmitOutcome {}
 
+    /** The voter is not checked in at the meeting. */
+    record NotPresent() implements SubmitOutcome {}
+
     /** The writer has decided the ballot. */
     record Decided(CastResponse response) implements SubmitOutcome {}
 }

@@ -47,13 +47,15 @@ class ShardRoutes {
                     "lists of a person's open votes; an invitee is then admitted by the key of each",
                     Pattern.compile("SELECT .* FROM log_queue ORDER BY .*"),
                     "the one log takes the entries of all shards; they are deleted shard by shard",
-                    Pattern.compile("SELECT .* FROM trustee .*WHERE trustee.user_id = .*"),
+                    Pattern.compile(
+                            "SELECT .* FROM meeting_journal WHERE (member|holder)_id = .*|"
+                                    + "SELECT .* FROM sheet_row WHERE voter_id = .*|SELECT .* FROM trustee .*WHERE trustee.user_id = .*"),
                     "the download of a person's data",
                     Pattern.compile("INSERT .*INTO voter_space .*"),
                     "only narrows the search for pending votes; committed by each shard for itself",
                     Pattern.compile(
-                            "SELECT .* FROM (box STRAIGHT_JOIN electorate|tally_counter counter|result|ballot FORCE INDEX \\(PRIMARY\\) WHERE voter_id) .*proposal_id IN .*"),
-                    "the summaries of a list; they go to the shards of its votes",
+                            "SELECT .* FROM (box STRAIGHT_JOIN electorate|box FORCE INDEX \\(PRIMARY\\) WHERE(?!.*(?:UPDATE|SHARE))|tally_counter counter|result|ballot FORCE INDEX \\(PRIMARY\\) WHERE voter_id) .*proposal_id IN .*"),
+                    "the summaries of a list, and the phases of a meeting; they go to the shards of its votes",
                     Pattern.compile("(UPDATE .*heartbeat SET|SELECT MIN.* FROM heartbeat).*"),
                     "every shard has a heartbeat, and the oldest counts",
                     Pattern.compile(

@@ -6,10 +6,12 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.ChoiceText;
+import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.TitleLookup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -79,6 +81,12 @@ public class MyVotes {
                                 .toList());
         Instant now = clock.instant();
         return page.map(cast -> view(cast, missing.get(cast.proposalId()), now));
+    }
+
+    /** The start page shows a meeting in place of such votes. */
+    boolean isOpenInAMeeting(MyVote vote) {
+        return vote.state().equals(Phase.ACTIVE.name())
+                && boxes.find(vote.proposalId()).map(Box::meeting).isPresent();
     }
 
     private MyVote view(Cast cast, @Nullable String found, Instant now) {

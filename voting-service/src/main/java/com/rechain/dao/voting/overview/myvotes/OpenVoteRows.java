@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL that finds the open votes of some spaces in which a person has no ballot. */
+/**
+ * The SQL that finds the open votes of some spaces in which a person has no ballot. People are
+ * shown a meeting in place of its votes.
+ */
 final class OpenVoteRows {
     // Without its hint, MariaDB reads all ballots of the person for each open vote.
     private static final String OPEN =
@@ -28,7 +31,7 @@ final class OpenVoteRows {
             STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
             LEFT JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
             LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
-            WHERE box.state = 'OPEN' AND ballot.voter_id IS NULL AND box.ends_at >= ?
+            WHERE box.state = 'OPEN' AND box.meeting IS NULL AND ballot.voter_id IS NULL AND box.ends_at >= ?
                 AND (box.ends_at > ? OR box.space_id > ? OR (box.space_id = ? AND box.proposal_id > ?))
                 AND box.space_id IN \
             """;

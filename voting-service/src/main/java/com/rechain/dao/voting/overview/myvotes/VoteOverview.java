@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record VoteOverview(
         @Schema(description = "The first page of /users/me/pending-votes")
                 Page<PendingVote> pending,
-        @Schema(description = "The first page of /users/me/votes") List<MyVote> voted,
+        @Schema(
+                        description =
+                                "The first page of /users/me/votes, without the open votes of meetings")
+                List<MyVote> voted,
         @Schema(
                         description =
                                 "As /users/me/ineligible-votes; null if it cannot be found at the moment")

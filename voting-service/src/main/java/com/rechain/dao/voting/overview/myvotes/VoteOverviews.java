@@ -62,7 +62,10 @@ class VoteOverviews {
                         PageLimit.DEFAULT);
         List<IneligibleVote> others =
                 isCrowded ? ineligible.of(userId, joined) : IneligibleVotes.among(all, joined);
-        List<MyVote> cast = voted.of(userId, PageLimit.DEFAULT, null).items();
+        List<MyVote> cast =
+                voted.of(userId, PageLimit.DEFAULT, null).items().stream()
+                        .filter(vote -> !voted.isOpenInAMeeting(vote))
+                        .toList();
         return new VoteOverview(
                 waiting,
                 cast,

@@ -44,7 +44,7 @@ public class EventDelivery {
      *
      * @throws RuntimeException if some could not be checked; the event can be delivered again
      */
-    void deliver(VoteFeed feed, TallyEvent event) {
+    void deliver(VoteFeed feed, StreamEvent event) {
         UUID proposalId = feed.box().proposalId();
         if (access.find(proposalId, Optional.empty()).isPresent()) {
             feed.viewers().forEach(viewer -> viewer.offer(event));
@@ -65,7 +65,7 @@ public class EventDelivery {
         }
     }
 
-    private void checkAll(UUID proposalId, List<StreamSubscriber> viewers, TallyEvent event) {
+    private void checkAll(UUID proposalId, List<StreamSubscriber> viewers, StreamEvent event) {
         List<? extends Future<?>> checked;
         // Closing the threads waits for all checks.
         try (ExecutorService checks =
@@ -82,7 +82,7 @@ public class EventDelivery {
         }
     }
 
-    private void check(UUID proposalId, StreamSubscriber viewer, TallyEvent event) {
+    private void check(UUID proposalId, StreamSubscriber viewer, StreamEvent event) {
         if (access.find(proposalId, userId(viewer)).isPresent()) {
             viewer.offer(event);
         } else {

@@ -94,32 +94,47 @@ public class LiveVotes {
     }
 
     /** The newest event of a vote. If it is not watched yet, it is read now. */
-    TallyEvent newest(Box box) {
+    StreamEvent newest(Box box) {
         return feeds.computeIfAbsent(key(box), _ -> feed(box)).newest(events::read);
     }
 
-    /** Sends {@code viewer} all further events of a vote, until {@link #leave}. */
-    void join(Box box, StreamSubscriber viewer) {
+    /** Gives a stream its events and heartbeats, until {@link #leave} or the shutdown. */
+    void join(StreamTopic topic, StreamSubscriber viewer) {
         streams.add(viewer);
-        feeds.compute(
-                key(box),
-                (_, known) -> {
-                    VoteFeed feed = known == null ? feed(box) : known;
-                    feed.add(viewer);
-                    return feed;
-                });
+        topic.join(viewer);
         if (stopping) {
             sendAway(viewer);
         }
     }
 
     /** Does nothing if the viewer has left already. */
-    void leave(Box box, StreamSubscriber viewer) {
+    void leave(StreamTopic topic, StreamSubscriber viewer) {
         streams.remove(viewer);
-        VoteFeed feed = feeds.get(key(box));
-        if (feed != null) {
-            feed.remove(viewer);
-        }
+        topic.leave(viewer);
+    }
+
+    /** The running tally of a vote. */
+    StreamTopic topic(Box box) {
+        return new StreamTopic() {
+            @Override
+            public void join(StreamSubscriber viewer) {
+                feeds.compute(
+                        key(box),
+                        (_, known) -> {
+                            VoteFeed feed = known == null ? feed(box) : known;
+                            feed.add(viewer);
+                            return feed;
+                        });
+            }
+
+            @Override
+            public void leave(StreamSubscriber viewer) {
+                VoteFeed feed = feeds.get(key(box));
+                if (feed != null) {
+                    feed.remove(viewer);
+                }
+            }
+        };
     }
 
     private void changed(String tag, long version) {
@@ -162,7 +177,7 @@ public class LiveVotes {
     private void update(VoteFeed feed) {
         try {
             long commit = feed.read(events::read);
-            TallyEvent event = feed.undelivered();
+            StreamEvent event = feed.undelivered();
             if (event != null) {
                 delivery.deliver(feed, event);
                 feed.delivered(event);

@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.overview.stream;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -11,7 +10,6 @@ import com.rechain.dao.voting.box.HiddenTallyCheck;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.counting.tally.TallyView;
-import com.rechain.dao.voting.overview.stream.TallyStreams.Opening;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.GET;
@@ -20,7 +18,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -42,14 +39,14 @@ public class StreamResource {
     private final BoxAccess access;
     private final HiddenTallyCheck sealCheck;
     private final LiveVotes votes;
-    private final TallyStreams streams;
+    private final StreamOpener streams;
     private final CurrentCaller caller;
 
     StreamResource(
             BoxAccess access,
             HiddenTallyCheck sealCheck,
             LiveVotes votes,
-            TallyStreams streams,
+            StreamOpener streams,
             CurrentCaller caller) {
         this.access = access;
         this.sealCheck = sealCheck;
@@ -95,26 +92,7 @@ public class StreamResource {
             return ProblemResponses.of(sealed.get());
         }
         String shown = lastEvent == null ? "" : lastEvent;
-        TallyEvent newest = votes.newest(box.get());
-        if (newest.isLast()) {
-            return newest.id().equals(shown)
-                    ? uncached(Response.noContent())
-                    : events(newest.bytes().getBytes());
-        }
-        return switch (streams.open(box.get(), request, watcher, newest, shown)) {
-            case Opening.Opened(TallyStream stream) -> events(stream);
-            case Opening.Refused(Problem problem) -> ProblemResponses.of(problem);
-        };
-    }
-
-    private static Response events(Object body) {
-        return uncached(
-                Response.ok(body, MediaType.SERVER_SENT_EVENTS_TYPE)
-                        // Tells nginx to pass on each event at once.
-                        .header("X-Accel-Buffering", "no"));
-    }
-
-    private static Response uncached(Response.ResponseBuilder response) {
-        return response.header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
+        StreamEvent newest = votes.newest(box.get());
+        return streams.respond(votes.topic(box.get()), request, watcher, newest, shown);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * client skips outdated events. Any thread may call the methods; they do their work on the event
  * loop of the connection.
  */
-final class StreamSubscriber {
+public final class StreamSubscriber {
     /** A comment, which clients ignore. */
     private static final Buffer HEARTBEAT = Buffer.buffer(":\n\n");
 
@@ -22,7 +22,7 @@ final class StreamSubscriber {
     private final Runnable sent;
     private String shown;
     private long offered;
-    private @Nullable TallyEvent next;
+    private @Nullable StreamEvent next;
     private boolean busy;
     private boolean over;
 
@@ -45,7 +45,7 @@ final class StreamSubscriber {
     }
 
     /** The viewer; empty without a valid access token. */
-    Optional<Caller> caller() {
+    public Optional<Caller> caller() {
         return caller;
     }
 
@@ -53,7 +53,7 @@ final class StreamSubscriber {
      * Sends the head of the response at once, with {@code first} if the client does not have it. No
      * other method may be called before.
      */
-    void begin(TallyEvent first) {
+    void begin(StreamEvent first) {
         offered = first.number();
         busy = true;
         if (first.id().equals(shown)) {
@@ -66,7 +66,7 @@ final class StreamSubscriber {
     }
 
     /** Sends {@code event}, unless the client has it or there is a newer one. */
-    void offer(TallyEvent event) {
+    public void offer(StreamEvent event) {
         loop.execute(() -> {
             if (event.number() > offered) {
                 offered = event.number();
@@ -87,7 +87,7 @@ final class StreamSubscriber {
     }
 
     /** Ends the stream, and asks the client to come back after {@code pause}. */
-    void end(Duration pause) {
+    public void end(Duration pause) {
         loop.execute(() -> end(Buffer.buffer("retry: " + pause.toMillis() + "\n\n")));
     }
 
@@ -99,7 +99,7 @@ final class StreamSubscriber {
     }
 
     private void sendNext() {
-        TallyEvent event = next;
+        StreamEvent event = next;
         if (event == null || busy || over) {
             return;
         }

@@ -1,11 +1,8 @@
 package com.rechain.dao.voting.overview.stream;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
-import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.storage.announce.AnnouncementLease;
 import com.rechain.dao.platform.storage.announce.Announcements;
 import com.rechain.dao.voting.box.Box;
@@ -14,7 +11,6 @@ import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.counting.tally.TallyReading;
 import com.rechain.dao.voting.counting.tally.TallyService;
 import com.rechain.dao.voting.overview.summary.SharedSummaries;
-import io.vertx.core.buffer.Buffer;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
@@ -60,10 +56,10 @@ public class TallyEvents {
         this.json = json;
     }
 
-    private record Running(TallyEvent event, Instant endsAt) {}
+    private record Running(StreamEvent event, Instant endsAt) {}
 
     /** The tally of a box as it is now, including every commit up to {@code required}. */
-    TallyEvent read(Box box, long required) {
+    StreamEvent read(Box box, long required) {
         long completeSince = announcements.lease().completeSince();
         if (completeSince == Long.MAX_VALUE) {
             // Only an instance that hears of every change can tell whether older data will do.
@@ -99,21 +95,20 @@ public class TallyEvents {
         return held != null && held.event().version() <= changes.changedAt(proposalId);
     }
 
-    private TallyEvent keep(TallyReading read) {
-        TallyEvent event = event(read);
+    private StreamEvent keep(TallyReading read) {
+        StreamEvent event = event(read);
         if (read.view().state().equals(Phase.ACTIVE.name())) {
             running.put(read.view().proposalId(), new Running(event, read.view().endsAt()));
         }
         return event;
     }
 
-    private TallyEvent event(TallyReading read) {
-        String id = Etags.of(json.write(read.view().withoutTime())).replace("\"", "");
-        // JSON has no line breaks, so it is one line of data.
-        Buffer event =
-                Buffer.buffer("id: " + id + "\ndata: ", US_ASCII.name())
-                        .appendBytes(json.write(read.view()))
-                        .appendString("\n\n");
-        return new TallyEvent(id, events.incrementAndGet(), read.version(), event, read.isFinal());
+    private StreamEvent event(TallyReading read) {
+        return StreamEvent.of(
+                StreamEvent.idOf(json.write(read.view().withoutTime())),
+                events.incrementAndGet(),
+                read.version(),
+                json.write(read.view()),
+                read.isFinal());
     }
 }

@@ -11,13 +11,13 @@ final class VoteFeed {
     private final Box box;
     private final ReadThrottle pace;
     private final Set<StreamSubscriber> viewers = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable TallyEvent newest;
+    private volatile @Nullable StreamEvent newest;
     private volatile long delivered;
 
     /** The source of tallies. */
     interface Source {
         /** The tally of {@code box} now, with every commit up to {@code required}. */
-        TallyEvent read(Box box, long required);
+        StreamEvent read(Box box, long required);
     }
 
     VoteFeed(Box box, ReadThrottle pace) {
@@ -39,7 +39,7 @@ final class VoteFeed {
 
     void add(StreamSubscriber viewer) {
         viewers.add(viewer);
-        TallyEvent known = newest;
+        StreamEvent known = newest;
         if (known != null) {
             // The tally can have changed since the viewer got its first event.
             viewer.offer(known);
@@ -59,13 +59,13 @@ final class VoteFeed {
      * The newest event. If there is none yet, it is read now, once for all callers that ask at the
      * same time.
      */
-    TallyEvent newest(Source source) {
-        TallyEvent known = newest;
+    StreamEvent newest(Source source) {
+        StreamEvent known = newest;
         return known == null ? first(source) : known;
     }
 
-    private synchronized TallyEvent first(Source source) {
-        TallyEvent known = newest;
+    private synchronized StreamEvent first(Source source) {
+        StreamEvent known = newest;
         if (known != null) {
             return known;
         }
@@ -80,8 +80,8 @@ final class VoteFeed {
      */
     synchronized long read(Source source) {
         try {
-            TallyEvent known = newest;
-            TallyEvent read = source.read(box, known == null ? 0 : known.version());
+            StreamEvent known = newest;
+            StreamEvent read = source.read(box, known == null ? 0 : known.version());
             if (known == null || !known.id().equals(read.id())) {
                 newest = read;
             }
@@ -93,12 +93,12 @@ final class VoteFeed {
     }
 
     /** The newest event, if it has not been delivered yet; otherwise null. */
-    @Nullable TallyEvent undelivered() {
-        TallyEvent known = newest;
+    @Nullable StreamEvent undelivered() {
+        StreamEvent known = newest;
         return known == null || known.number() == delivered ? null : known;
     }
 
-    void delivered(TallyEvent event) {
+    void delivered(StreamEvent event) {
         delivered = event.number();
     }
 }

@@ -24,7 +24,7 @@ final class SummaryRows {
             SELECT box.proposal_id, box.space_id, box.choices, box.rules, box.rules_hash, box.starts_at,
                 COALESCE(box.scheduled_ends_at, box.ends_at), box.published_at, box.labels,
                 box.state, box.outcome, box.ends_at, box.delegated,
-                COALESCE(electorate.total_weight, 0), COALESCE(electorate.voters - electorate.proxies, 0)
+                COALESCE(electorate.total_weight, 0), COALESCE(electorate.voters - electorate.proxies, 0), box.meeting
             FROM box STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
             WHERE box.proposal_id IN \
             """;

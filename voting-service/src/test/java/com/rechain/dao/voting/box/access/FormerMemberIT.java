@@ -8,6 +8,7 @@ import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.voting.meeting.access.FloorAccessIT;
 import com.rechain.dao.voting.secret.decryption.SecretFixture;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.Test;
 @SkippedInContainers
 class FormerMemberIT {
     private static final String BALLOT = "{\"choice\":1}";
-    private static final PrivateSpaceRule RULE =
+
+    private final PrivateSpaceRule rule =
             PrivateSpaceRule.of("voting-service")
                     .hides(
                             "GET /api/v1/proposals/{id}/tally",
@@ -55,6 +57,8 @@ class FormerMemberIT {
                             "GET /api/v1/proposals/{id}/electorate/{userId}/received")
                     .hidesStream("GET /api/v1/proposals/{id}/stream")
                     .hidesWith(BALLOT, "POST /api/v1/proposals/{id}/ballot/preview")
+                    .hidesWith("{}", "POST /api/v1/proposals/{id}/close")
+                    .hidesWith("{}", "POST /api/v1/proposals/{id}/extension")
                     .hidesWith(BALLOT, "PUT /api/v1/proposals/{id}/ballot")
                     .hidesWith(
                             "{\"decryption\":\"{}\"}",
@@ -93,7 +97,7 @@ class FormerMemberIT {
 
     @Test
     void everyOperationSaysHowItTreatsPrivateSpaces() {
-        RULE.assertComplete();
+        FloorAccessIT.withFloor(rule).assertComplete();
     }
 
     @Test
@@ -125,7 +129,7 @@ class FormerMemberIT {
         space.remove(former.userId());
 
         Votes.await(() -> former.get("/tally", proposal).statusCode() == 404);
-        RULE.assertKept(
+        rule.assertKept(
                 former::with,
                 member::with,
                 Map.of(

@@ -7,11 +7,11 @@ final class Events {
     private Events() {}
 
     /** An event whose bytes are its id. */
-    static TallyEvent event(long number, String id) {
-        return new TallyEvent(id, number, number, Buffer.buffer(id), false);
+    static StreamEvent event(long number, String id) {
+        return new StreamEvent(id, number, number, Buffer.buffer(id), false);
     }
 
-    static TallyEvent last(long number, String id) {
-        return new TallyEvent(id, number, number, Buffer.buffer(id), true);
+    static StreamEvent last(long number, String id) {
+        return new StreamEvent(id, number, number, Buffer.buffer(id), true);
     }
 }

@@ -28,7 +28,7 @@ class VoteFeedTest {
     void allWhoAskForTheFirstEventShareOneRead() throws Exception {
         AtomicInteger reads = new AtomicInteger();
         CountDownLatch allAsk = new CountDownLatch(VIEWERS);
-        List<Future<TallyEvent>> answers = new ArrayList<>();
+        List<Future<StreamEvent>> answers = new ArrayList<>();
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < VIEWERS; i++) {
@@ -41,7 +41,7 @@ class VoteFeedTest {
             }
         }
 
-        for (Future<TallyEvent> answer : answers) {
+        for (Future<StreamEvent> answer : answers) {
             assertThat(answer.get().id()).isEqualTo("a");
         }
         assertThat(reads).hasValue(1);

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.ElectoratePage;
 import com.rechain.dao.platform.domain.weight.WeightScale;
@@ -18,6 +19,7 @@ import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.electorate.store.Voter;
 import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
+import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,6 +49,7 @@ public class ElectorateFreezer {
     private final Primary primary;
     private final ElectorateApi users;
     private final Boxes boxes;
+    private final Floors floors;
     private final Outbox outbox;
     private final SecretVoteSetup elections;
     private final ElectorateConfig config;
@@ -59,6 +62,7 @@ public class ElectorateFreezer {
             Primary primary,
             @RestClient ElectorateApi users,
             Boxes boxes,
+            Floors floors,
             Outbox outbox,
             SecretVoteSetup elections,
             ElectorateConfig config,
@@ -69,6 +73,7 @@ public class ElectorateFreezer {
         this.primary = primary;
         this.users = users;
         this.boxes = boxes;
+        this.floors = floors;
         this.outbox = outbox;
         this.elections = elections;
         this.config = config;
@@ -91,7 +96,7 @@ public class ElectorateFreezer {
     }
 
     /** Tries to freeze the electorate of a new box, unless that has been tried before. */
-    void freezeNew(BoxPublished published) {
+    public void freezeNew(BoxPublished published) {
         Box box = published.box();
         Lease lease =
                 new Lease(
@@ -136,7 +141,7 @@ public class ElectorateFreezer {
 
     private void freeze(Lease lease, Box box) {
         LeasedWrites writes = new LeasedWrites(lease, primary, config, clock);
-        FlowResolver source = new FlowResolver(users, config);
+        FlowResolver source = new FlowResolver(users, config, meetingTerms(box));
         if (lease.attempts() > 1) {
             clear(lease, writes);
         }
@@ -169,6 +174,7 @@ public class ElectorateFreezer {
         finish(
                 lease,
                 writes,
+                source,
                 listed,
                 scale.scale(),
                 flows,
@@ -196,6 +202,14 @@ public class ElectorateFreezer {
         // The election has the hash of the credentials, so all of them must be made first.
         writes.transact(_ -> 0);
         return election.complete(HexFormat.of().formatHex(totals.merkleRoot()));
+    }
+
+    private @Nullable MeetingTerms meetingTerms(Box box) {
+        MeetingPart part = box.meeting();
+        return part == null
+                ? null
+                : new MeetingTerms(
+                        box, part, floors.read(part.meetingId()).orElseThrow().journal());
     }
 
     private Box box(Lease lease) {
@@ -267,6 +281,7 @@ public class ElectorateFreezer {
     private void finish(
             Lease lease,
             LeasedWrites writes,
+            FlowResolver source,
             boolean votersListed,
             WeightScale scale,
             FrozenFlows flows,
@@ -290,7 +305,8 @@ public class ElectorateFreezer {
                     outbox.append(ElectorateReady.TYPE, lease.proposalId(), ready);
                     LogRecordRows.append(
                             connection,
-                            ready.logRecord(invitees).with("proxies", totals.proxies()));
+                            source.described(
+                                    ready.logRecord(invitees).with("proxies", totals.proxies())));
                     election.apply(connection);
                     return now;
                 });

@@ -10,6 +10,7 @@ import com.rechain.dao.tally.power.Flows;
 import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.tally.power.Policy;
 import com.rechain.dao.tally.power.Scope;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -29,9 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class FlowResolver {
     private final ElectorateApi users;
     private final ElectorateConfig config;
+    private final @Nullable MeetingTerms meeting;
     private @Nullable ElectoratePage first;
 
-    FlowResolver(ElectorateApi users, ElectorateConfig config) {
+    FlowResolver(ElectorateApi users, ElectorateConfig config, @Nullable MeetingTerms meeting) {
+        this.meeting = meeting;
         this.users = users;
         this.config = config;
     }
@@ -45,13 +48,19 @@ final class FlowResolver {
      */
     FrozenFlows flows(
             Lease lease, Box box, VoteScale scale, BigInteger invited, Runnable keepLease) {
-        if (box.rules().delegation().depth() == 0
-                || Boolean.FALSE.equals(stored(lease, null).hasDelegations())) {
+        if (box.rules().delegation().depth() == 0) {
             return FrozenFlows.NONE;
         }
-        Map<UUID, List<Delegation>> inForce =
-                new Occasion(box.proposalId(), box.labels())
-                        .inForce(delegations(lease, box, keepLease));
+        Map<UUID, List<Delegation>> inForce = new HashMap<>();
+        if ((meeting == null || meeting.takesStandingDelegations())
+                && !Boolean.FALSE.equals(stored(lease, null).hasDelegations())) {
+            inForce.putAll(
+                    new Occasion(box.proposalId(), box.labels())
+                            .inForce(delegations(lease, box, keepLease)));
+        }
+        if (meeting != null) {
+            inForce.putAll(meeting.proxies());
+        }
         return inForce.isEmpty()
                 ? FrozenFlows.NONE
                 : flows(lease, box, scale, inForce, invited, keepLease);
@@ -81,6 +90,9 @@ final class FlowResolver {
             }
             after = page.next();
         } while (after != null);
+        if (meeting != null) {
+            inForce.keySet().removeAll(meeting.giversWithoutHolder(own.keySet(), users));
+        }
         return new FrozenFlows(Flows.of(own, inForce, Policy.of(box.rules().delegation(), total)));
     }
 
@@ -122,7 +134,13 @@ final class FlowResolver {
 
     /** A page of voters with their own weights. */
     ElectoratePage page(Lease lease, VoteScale scale, @Nullable UUID after) {
-        return scale.convert(stored(lease, after));
+        ElectoratePage page = scale.convert(stored(lease, after));
+        return meeting == null ? page : meeting.withoutExcluded(page);
+    }
+
+    /** Adds a meeting's exclusions, and the size of its journal, to the electorate's record. */
+    VoteRecord described(VoteRecord electorate) {
+        return meeting == null ? electorate : meeting.addTo(electorate);
     }
 
     /** The first page also tells the scale, and is asked for once. */

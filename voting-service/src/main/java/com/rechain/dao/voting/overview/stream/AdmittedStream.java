@@ -1,7 +1,6 @@
 package com.rechain.dao.voting.overview.stream;
 
 import com.rechain.dao.platform.http.RequestEnd;
-import com.rechain.dao.voting.box.Box;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -10,27 +9,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * An admitted stream, as the entity of a response. The headers are sent when it begins. It releases
  * its slot when the response ends for any reason, also if it never begins.
  */
-public final class TallyStream {
-    private final Box box;
+public final class AdmittedStream {
+    private final StreamTopic topic;
     private final HttpServerResponse response;
     private final StreamSubscriber viewer;
-    private final TallyEvent first;
+    private final StreamEvent first;
     private final LiveVotes votes;
     private final Runnable place;
     private final AtomicBoolean over = new AtomicBoolean();
 
     /**
-     * @param first the newest event of the vote
+     * @param first the newest event of the topic
      * @param place gives back the slot of the stream
      */
-    TallyStream(
-            Box box,
+    AdmittedStream(
+            StreamTopic topic,
             HttpServerResponse response,
             StreamSubscriber viewer,
-            TallyEvent first,
+            StreamEvent first,
             LiveVotes votes,
             Runnable place) {
-        this.box = box;
+        this.topic = topic;
         this.response = response;
         this.viewer = viewer;
         this.first = first;
@@ -46,16 +45,16 @@ public final class TallyStream {
     void begin() {
         response.setChunked(true);
         viewer.begin(first);
-        votes.join(box, viewer);
+        votes.join(topic, viewer);
         if (over.get()) {
             // The stream ended before it joined.
-            votes.leave(box, viewer);
+            votes.leave(topic, viewer);
         }
     }
 
     private void end() {
         if (over.compareAndSet(false, true)) {
-            votes.leave(box, viewer);
+            votes.leave(topic, viewer);
             place.run();
         }
     }

@@ -1,9 +1,10 @@
 package com.rechain.dao.voting.overview.stream;
 
+import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.overview.stream.StreamLimits.Admission;
 import com.rechain.dao.voting.overview.stream.StreamLimits.Holder;
 import io.vertx.core.Context;
@@ -11,13 +12,16 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.impl.HttpServerRequestInternal;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Opens streams within the limits of {@link StreamConfig}. */
 @ApplicationScoped
-public class TallyStreams {
+public class StreamOpener {
     private static final String FORWARDED_FOR = "X-Forwarded-For";
     private static final Duration LATER = Duration.ofSeconds(30);
     private static final int SPREAD_SECONDS = 5;
@@ -26,7 +30,7 @@ public class TallyStreams {
     private final StreamMetrics metrics;
     private final StreamLimits limits;
 
-    TallyStreams(LiveVotes votes, StreamMetrics metrics, StreamConfig config) {
+    StreamOpener(LiveVotes votes, StreamMetrics metrics, StreamConfig config) {
         this.votes = votes;
         this.metrics = metrics;
         this.limits = new StreamLimits(config);
@@ -35,21 +39,49 @@ public class TallyStreams {
     /** The result of opening a stream. */
     sealed interface Opening {
         /** The stream's response can be sent. */
-        record Opened(TallyStream stream) implements Opening {}
+        record Opened(AdmittedStream stream) implements Opening {}
 
         /** There are too many streams. */
         record Refused(Problem problem) implements Opening {}
     }
 
     /**
-     * @param first the newest event of the vote
+     * @param first the newest event of the topic
      * @param shown the id of the last event that the client has; empty if it has none
      */
-    Opening open(
-            Box box,
+    public Response respond(
+            StreamTopic topic,
             RoutingContext request,
             Optional<Caller> caller,
-            TallyEvent first,
+            StreamEvent first,
+            String shown) {
+        if (first.isLast()) {
+            return first.id().equals(shown)
+                    ? uncached(Response.noContent())
+                    : events(first.bytes().getBytes());
+        }
+        return switch (open(topic, request, caller, first, shown)) {
+            case Opening.Opened(AdmittedStream stream) -> events(stream);
+            case Opening.Refused(Problem problem) -> ProblemResponses.of(problem);
+        };
+    }
+
+    private static Response events(Object body) {
+        return uncached(
+                Response.ok(body, MediaType.SERVER_SENT_EVENTS_TYPE)
+                        // Tells nginx to pass on each event at once.
+                        .header("X-Accel-Buffering", "no"));
+    }
+
+    private static Response uncached(Response.ResponseBuilder response) {
+        return response.header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
+    }
+
+    private Opening open(
+            StreamTopic topic,
+            RoutingContext request,
+            Optional<Caller> caller,
+            StreamEvent first,
             String shown) {
         if (votes.isStopping()) {
             return new Opening.Refused(full());
@@ -69,9 +101,9 @@ public class TallyStreams {
                                 caller,
                                 shown,
                                 metrics::sent);
-                TallyStream stream =
-                        new TallyStream(
-                                box,
+                AdmittedStream stream =
+                        new AdmittedStream(
+                                topic,
                                 request.response(),
                                 viewer,
                                 first,

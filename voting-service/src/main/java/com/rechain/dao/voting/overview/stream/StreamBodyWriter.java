@@ -17,27 +17,27 @@ import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
  */
 @Provider
 @Produces(MediaType.SERVER_SENT_EVENTS)
-public class TallyStreamWriter implements ServerMessageBodyWriter<TallyStream> {
+public class StreamBodyWriter implements ServerMessageBodyWriter<AdmittedStream> {
     @Override
     public boolean isWriteable(
             Class<?> type, Type generic, ResteasyReactiveResourceInfo method, MediaType media) {
-        return type == TallyStream.class;
+        return type == AdmittedStream.class;
     }
 
     @Override
     public boolean isWriteable(
             Class<?> type, Type generic, Annotation[] annotations, MediaType media) {
-        return type == TallyStream.class;
+        return type == AdmittedStream.class;
     }
 
     @Override
-    public void writeResponse(TallyStream stream, Type generic, ServerRequestContext request) {
+    public void writeResponse(AdmittedStream stream, Type generic, ServerRequestContext request) {
         stream.begin();
     }
 
     @Override
     public void writeTo(
-            TallyStream stream,
+            AdmittedStream stream,
             Class<?> type,
             Type generic,
             Annotation[] annotations,

@@ -1,0 +1,25 @@
+package com.rechain.dao.voting.box;
+
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
+import com.rechain.dao.platform.encoding.UncheckedJson;
+
+/** Converts a vote's place in its meeting to and from its JSON in the database. */
+final class MeetingPartJson {
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .findAndAddModules()
+                    .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                    .build();
+
+    private MeetingPartJson() {}
+
+    static String json(MeetingPart part) {
+        return UncheckedJson.text(JSON, part);
+    }
+
+    static MeetingPart read(String json) {
+        return UncheckedJson.read(JSON, json, MeetingPart.class);
+    }
+}

@@ -1,0 +1,117 @@
+package com.rechain.dao.voting.box.attendance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.meeting.Attendance;
+import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.power.Flow;
+import com.rechain.dao.tally.power.Hop;
+import com.rechain.dao.tally.power.Scope;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxStatus;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * The electorate of a meeting's vote, and its voters so far.
+ *
+ * @param own the own weight of each voter with an account
+ * @param flows all flows as they were frozen
+ * @param voted the voters who have a ballot
+ */
+public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set<UUID> voted) {
+    private static final int PAGE = 5_000;
+    private static final String ENTRIES =
+            """
+            SELECT entry.voter_id, entry.own_weight, ballot.revision
+            FROM electorate_entry entry
+            LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
+            WHERE entry.proposal_id = ? AND entry.voter_id > ? ORDER BY entry.voter_id LIMIT ?\
+            """;
+    private static final String FLOWS =
+            "SELECT owner_id, path, amount FROM electorate_flow WHERE proposal_id = ? ORDER BY flow_no";
+
+    private record Entry(UUID voterId, BigInteger weight, boolean hasBallot) {}
+
+    public static VoteRoll read(Connection connection, Box box) throws SQLException {
+        List<Entry> entries = new ArrayList<>();
+        List<Entry> page;
+        do {
+            page =
+                    Sql.of(ENTRIES)
+                            .with(
+                                    box.proposalId(),
+                                    entries.isEmpty()
+                                            ? Ids.BEFORE_ALL
+                                            : entries.getLast().voterId(),
+                                    PAGE)
+                            .list(
+                                    connection,
+                                    row ->
+                                            new Entry(
+                                                    Columns.id(row, 1),
+                                                    Columns.number(row, 2),
+                                                    row.getInt(3) > 0));
+            entries.addAll(page);
+        } while (page.size() == PAGE);
+        return new VoteRoll(
+                box,
+                entries.stream().collect(Collectors.toMap(Entry::voterId, Entry::weight)),
+                Sql.of(FLOWS).with(box.proposalId()).list(connection, VoteRoll::flow),
+                entries.stream()
+                        .filter(Entry::hasBallot)
+                        .map(Entry::voterId)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** The members who were in at any time during a vote. */
+    public static Set<UUID> there(Box box, BoxStatus status, Journal journal) {
+        Instant heldAt = Objects.requireNonNull(box.meeting()).heldAt();
+        return heldAt == null
+                ? journal.inDuring(status.startsAt(), status.endsAt())
+                : journal.inAt(heldAt);
+    }
+
+    /** All who were in during the vote or have a ballot, and the members whom they represent. */
+    public Attendance attendance(Journal journal, BoxStatus status) {
+        Set<UUID> all = new HashSet<>(there(box, status, journal));
+        all.addAll(voted);
+        return Attendance.of(own, flows, all);
+    }
+
+    /** The number of members who have voted, in person or by proxy. */
+    public long turnout() {
+        return Attendance.of(own, flows, voted).present().voters();
+    }
+
+    private static Flow flow(ResultSet row) throws SQLException {
+        List<Hop> path =
+                StrictJson.parse(row.getString(2))
+                        .orElseThrow()
+                        .valueStream()
+                        .map(VoteRoll::hop)
+                        .toList();
+        return new Flow(Columns.id(row, 1), path, Columns.number(row, 3));
+    }
+
+    private static Hop hop(JsonNode stored) {
+        return new Hop(
+                UUID.fromString(stored.path("delegateId").asText()),
+                Scope.parse(stored.path("scope").asText()).orElseThrow(),
+                stored.path("basisPoints").asInt());
+    }
+}

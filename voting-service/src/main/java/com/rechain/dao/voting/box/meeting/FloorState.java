@@ -1,0 +1,57 @@
+package com.rechain.dao.voting.box.meeting;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.voting.VotingProblem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A meeting with its journal.
+ *
+ * @param subjectId the item or amendment that the chair has called last
+ */
+public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState desk) {
+    private static final Duration DOORS_OPEN = Duration.ofHours(1);
+
+    public UUID id() {
+        return meeting.id();
+    }
+
+    public Journal journal() {
+        return desk.journal();
+    }
+
+    public boolean isPostal() {
+        return meeting.details().form() == MeetingForm.POSTAL;
+    }
+
+    /** Whether nothing can change any more. */
+    public boolean isOver() {
+        return meeting.state() == MeetingState.FINISHED || meeting.state() == MeetingState.CANCELED;
+    }
+
+    /** Whether members can check themselves in. A tap weeks ahead must not count for the quorum. */
+    public boolean canJoin(Instant now) {
+        MeetingDetails details = meeting.details();
+        boolean hasBegun =
+                subjectId != null
+                        || !meeting.votes().isEmpty()
+                        || !now.isBefore(details.startsAt().minus(DOORS_OPEN));
+        return hasBegun
+                && meeting.state() == MeetingState.NOTICED
+                && (details.form() == MeetingForm.ONLINE || details.form() == MeetingForm.HYBRID);
+    }
+
+    /** The refusal of an act that does not fit the meeting's state or form. */
+    public ProblemException refusal(String detail) {
+        return new ProblemException(
+                VotingProblem.MEETING_STATE.with(detail).and("state", meeting.state()));
+    }
+}

@@ -1,0 +1,169 @@
+package com.rechain.dao.voting.box.meeting;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.cache.CacheRegistry;
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.cache.TieredCache;
+import com.rechain.dao.platform.cache.spec.CacheSpec;
+import com.rechain.dao.platform.cache.spec.Loader;
+import com.rechain.dao.platform.cache.spec.Tags;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.storage.clock.PrimaryTime;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.platform.storage.sql.Primary;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads meetings with their journals. A read takes one statement, and one more for each part that
+ * has changed since the last.
+ */
+@Startup
+@ApplicationScoped
+public class Floors {
+    private static final long MAX_BYTES = 32L << 20;
+    private static final int BYTES_OF_AN_ENTRY = 300;
+    private static final int BYTES_OF_AN_ITEM = 4_000;
+
+    /** The last read of each meeting. Its parts are reused after a change has emptied the cache. */
+    private final Cache<UUID, FloorState> lastRead =
+            Caffeine.newBuilder()
+                    .executor(Runnable::run)
+                    .maximumWeight(MAX_BYTES)
+                    .<UUID, FloorState>weigher((_, floor) -> bytes(floor))
+                    .expireAfterAccess(AnnouncementLease.LONGEST_KEPT)
+                    .build();
+
+    private final TieredCache<UUID, FloorState> cache;
+    private final MeetingCopies copies;
+    private final Primary primary;
+    private final PrimaryTime time;
+    private final Invalidations invalidations;
+
+    Floors(
+            CacheRegistry caches,
+            MeetingCopies copies,
+            Primary primary,
+            PrimaryTime time,
+            Invalidations invalidations) {
+        this.copies = copies;
+        this.primary = primary;
+        this.time = time;
+        this.invalidations = invalidations;
+        cache =
+                caches.create(
+                        CacheSpec.<UUID, FloorState>named("floors")
+                                .keyedBy("a meeting's id", UUID::fromString)
+                                .holding("its agenda and journal", Floors::bytes)
+                                .living(Duration.ofMillis(500))
+                                .keptUnderLease()
+                                .upTo(MAX_BYTES)
+                                .taggedBy(id -> List.of(tag(id)))
+                                .loadedBy(this::load)
+                                .build());
+    }
+
+    /** The tag that every change of a meeting's copy, subject or journal invalidates. */
+    public static String tag(UUID meetingId) {
+        return Tags.of("floor", meetingId);
+    }
+
+    /** The meeting from the cache; empty for a draft or an unknown id. */
+    public Optional<FloorState> find(UUID meetingId) {
+        return cache.get(meetingId);
+    }
+
+    /** The meeting if it is in memory. Never blocks. */
+    public Optional<FloorState> known(UUID meetingId) {
+        return cache.known(meetingId);
+    }
+
+    /** The meeting from the primary. proposal-service is asked only if there is no copy yet. */
+    public Optional<FloorState> read(UUID meetingId) {
+        return stored(meetingId)
+                .or(() -> copies.fetch(meetingId) ? stored(meetingId) : Optional.empty());
+    }
+
+    /** A known meeting as proposal-service has it now, or its copy if that does not answer. */
+    public FloorState refresh(UUID meetingId) {
+        copies.tryFetch(meetingId);
+        return stored(meetingId).orElseThrow();
+    }
+
+    /** Keeps a meeting that proposal-service has sent, unless the copy is newer. */
+    public FloorState store(Meeting meeting) {
+        copies.store(meeting);
+        return stored(meeting.id()).orElseThrow();
+    }
+
+    /** Puts an item or an amendment before the meeting. */
+    public void show(UUID meetingId, @Nullable UUID subjectId) {
+        primary.call(connection -> MeetingRows.show(connection, meetingId, subjectId));
+        invalidations.now(List.of(tag(meetingId)));
+    }
+
+    /** Locks a known meeting. Call it before the transaction writes to the journal. */
+    public FloorState lock(Connection connection, UUID meetingId) throws SQLException {
+        return state(connection, meetingId, MeetingRows.lock(connection, meetingId));
+    }
+
+    private Optional<FloorState> stored(UUID meetingId) {
+        return primary.call(connection -> {
+            Optional<MeetingRows.Head> head = MeetingRows.head(connection, meetingId);
+            return head.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(state(connection, meetingId, head.get()));
+        });
+    }
+
+    private FloorState state(Connection connection, UUID meetingId, MeetingRows.Head head)
+            throws SQLException {
+        if (head.announcedVersion() > head.version()) {
+            copies.fetchInBackground(meetingId);
+        }
+        FloorState last = lastRead.getIfPresent(meetingId);
+        Meeting meeting =
+                last != null && last.meeting().version() == head.version()
+                        ? last.meeting()
+                        : copies.read(connection, meetingId);
+        DeskState desk =
+                last != null && last.desk().size() <= head.journalEntries()
+                        ? last.desk()
+                        : DeskState.EMPTY;
+        if (desk.size() < head.journalEntries()) {
+            desk = desk.with(JournalRows.after(connection, meetingId, desk.size()));
+        }
+        FloorState floor = new FloorState(meeting, head.subjectId(), desk);
+        lastRead.put(meetingId, floor);
+        return floor;
+    }
+
+    private Versioned<Optional<FloorState>> load(UUID meetingId, long required) {
+        long version = time.earliestAfter(required);
+        Optional<FloorState> floor = read(meetingId);
+        return new Versioned<>(floor.isPresent() ? version : Loader.NOT_TO_BE_KEPT, floor);
+    }
+
+    private static int bytes(FloorState floor) {
+        int texts =
+                floor.meeting().items().stream()
+                        .flatMap(item ->
+                                Stream.concat(
+                                        Stream.of(item.text()),
+                                        item.amendments().stream().map(MeetingAmendment::text)))
+                        .mapToInt(text -> BYTES_OF_AN_ITEM + 2 * text.body().length())
+                        .sum();
+        return texts + BYTES_OF_AN_ENTRY * (1 + floor.desk().size());
+    }
+}

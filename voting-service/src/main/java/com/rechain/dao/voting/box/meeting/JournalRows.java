@@ -1,0 +1,100 @@
+package com.rechain.dao.voting.box.meeting;
+
+import com.rechain.dao.platform.domain.personaldata.PageQuery;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.meeting.JournalLine;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+
+/** The SQL of the journals of meetings. */
+public final class JournalRows {
+    private static final String COLUMNS =
+            "meeting_id, entry_no, pending, kind, member_id, holder_id, entered_at, held_at, entered_by, confirmed_by";
+    private static final String INSERT = "INSERT INTO meeting_journal (" + COLUMNS + ") VALUES ";
+    private static final String AFTER =
+            "SELECT "
+                    + COLUMNS
+                    + " FROM meeting_journal WHERE meeting_id = ? AND entry_no > ? ORDER BY entry_no";
+    private static final String ABOUT =
+            "SELECT "
+                    + COLUMNS
+                    + " FROM meeting_journal WHERE %s = ? AND meeting_id >= ? AND (meeting_id > ? OR entry_no > ?) ORDER BY meeting_id, entry_no LIMIT 100";
+
+    private JournalRows() {}
+
+    /** An entry in the download of a person's data. */
+    public record PersonalEntry(UUID meetingId, int number, boolean pending, JournalLine line) {}
+
+    /** Appends one or more entries. The transaction must hold the meeting's lock. */
+    public static void append(Connection connection, UUID meetingId, List<JournalEntry> entries)
+            throws SQLException {
+        Sql.of(INSERT)
+                .rows(
+                        entries,
+                        entry -> {
+                            JournalLine line = entry.line();
+                            return Sql.row(
+                                    meetingId,
+                                    entry.number(),
+                                    entry.isPending(),
+                                    line.kind(),
+                                    line.memberId(),
+                                    line.holderId(),
+                                    line.at(),
+                                    line.heldAt(),
+                                    line.by(),
+                                    line.confirmedBy());
+                        })
+                .update(connection);
+        MeetingRows.countEntries(connection, meetingId, entries.getLast().number());
+    }
+
+    static List<JournalEntry> after(Connection connection, UUID meetingId, int number)
+            throws SQLException {
+        return Sql.of(AFTER)
+                .with(meetingId, number)
+                .list(
+                        connection,
+                        row -> new JournalEntry(row.getInt(2), row.getBoolean(3), line(row)));
+    }
+
+    public static PageQuery<PersonalEntry> ofMember(UUID personId) {
+        return about("member_id", personId);
+    }
+
+    public static PageQuery<PersonalEntry> ofHolder(UUID personId) {
+        return about("holder_id", personId);
+    }
+
+    private static PageQuery<PersonalEntry> about(String column, UUID personId) {
+        return (connection, last) -> {
+            UUID from = last == null ? Ids.BEFORE_ALL : last.meetingId();
+            return Sql.of(ABOUT.formatted(column))
+                    .with(personId, from, from, last == null ? 0 : last.number())
+                    .list(
+                            connection,
+                            row ->
+                                    new PersonalEntry(
+                                            Columns.id(row, 1),
+                                            row.getInt(2),
+                                            row.getBoolean(3),
+                                            line(row)));
+        };
+    }
+
+    private static JournalLine line(ResultSet row) throws SQLException {
+        return new JournalLine(
+                JournalLine.Kind.valueOf(row.getString(4)),
+                Columns.id(row, 5),
+                Columns.idOrNull(row, 6),
+                Columns.instant(row, 7),
+                Columns.instantOrNull(row, 8),
+                Columns.id(row, 9),
+                Columns.idOrNull(row, 10));
+    }
+}

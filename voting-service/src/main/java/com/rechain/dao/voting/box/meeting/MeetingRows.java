@@ -1,0 +1,92 @@
+package com.rechain.dao.voting.box.meeting;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.ws.rs.HEAD;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The SQL of the copies of meetings. */
+final class MeetingRows {
+    private static final String HEAD =
+            "SELECT version, announced_version, logged_steps, journal_entries, subject_id FROM meeting WHERE meeting_id = ?";
+    private static final String DOCUMENT = "SELECT document FROM meeting WHERE meeting_id = ?";
+    private static final String RESERVE =
+            "INSERT INTO meeting (meeting_id, document) VALUES (?, '') ON DUPLICATE KEY UPDATE version = version";
+    private static final String REPLACE =
+            "UPDATE meeting SET version = ?, logged_steps = ?, document = ? WHERE meeting_id = ?";
+    private static final String ANNOUNCE =
+            "UPDATE meeting SET announced_version = GREATEST(announced_version, ?) WHERE meeting_id = ?";
+    private static final String SHOW = "UPDATE meeting SET subject_id = ? WHERE meeting_id = ?";
+    private static final String COUNT =
+            "UPDATE meeting SET journal_entries = ? WHERE meeting_id = ?";
+
+    private MeetingRows() {}
+
+    /** A row without its document. */
+    record Head(
+            long version,
+            long announcedVersion,
+            int loggedSteps,
+            int journalEntries,
+            @Nullable UUID subjectId) {}
+
+    static Optional<Head> head(Connection connection, UUID meetingId) throws SQLException {
+        return Sql.of(HEAD).with(meetingId).first(connection, MeetingRows::read);
+    }
+
+    static Head lock(Connection connection, UUID meetingId) throws SQLException {
+        return Sql.of(HEAD + " FOR UPDATE")
+                .with(meetingId)
+                .first(connection, MeetingRows::read)
+                .orElseThrow();
+    }
+
+    /** Locks the row. A new one has the version 0, and the transaction must fill it. */
+    static Head lockOrCreate(Connection connection, UUID meetingId) throws SQLException {
+        Sql.of(RESERVE).with(meetingId).update(connection);
+        return lock(connection, meetingId);
+    }
+
+    static String document(Connection connection, UUID meetingId) throws SQLException {
+        return Sql.of(DOCUMENT)
+                .with(meetingId)
+                .first(connection, row -> row.getString(1))
+                .orElseThrow();
+    }
+
+    static void replace(Connection connection, Meeting meeting, String document)
+            throws SQLException {
+        Sql.of(REPLACE)
+                .with(meeting.version(), meeting.steps().size(), document, meeting.id())
+                .update(connection);
+    }
+
+    static int announce(Connection connection, UUID meetingId, long version) throws SQLException {
+        return Sql.of(ANNOUNCE).with(version, meetingId).update(connection);
+    }
+
+    static int show(Connection connection, UUID meetingId, @Nullable UUID subjectId)
+            throws SQLException {
+        return Sql.of(SHOW).with(subjectId, meetingId).update(connection);
+    }
+
+    static void countEntries(Connection connection, UUID meetingId, int entries)
+            throws SQLException {
+        Sql.of(COUNT).with(entries, meetingId).update(connection);
+    }
+
+    private static Head read(ResultSet row) throws SQLException {
+        return new Head(
+                row.getLong(1),
+                row.getLong(2),
+                row.getInt(3),
+                row.getInt(4),
+                Columns.idOrNull(row, 5));
+    }
+}

@@ -1,0 +1,118 @@
+package com.rechain.dao.voting.meeting.access;
+
+import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
+import com.rechain.dao.platform.domain.member.Memberships;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.space.SpaceRoles;
+import com.rechain.dao.voting.box.space.SpaceVisibility;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+
+/**
+ * Finds a meeting for the current caller, or throws the refusal. An officer must still be a member,
+ * and a link from a mail or a letter never holds an office.
+ */
+@ApplicationScoped
+public class FloorAccess {
+    private final Floors floors;
+    private final SpaceVisibility visibility;
+    private final Memberships members;
+    private final CurrentCaller caller;
+
+    FloorAccess(
+            Floors floors, SpaceVisibility visibility, Memberships members, CurrentCaller caller) {
+        this.floors = floors;
+        this.visibility = visibility;
+        this.members = members;
+        this.caller = caller;
+    }
+
+    public UUID userId() {
+        return caller.require().userId();
+    }
+
+    /** The meeting, for all who see its space. */
+    public FloorState reader(UUID meetingId) {
+        return floors.find(meetingId)
+                .filter(floor -> maySee(floor, caller.userId()))
+                .orElseThrow(() ->
+                        new ProblemException(
+                                PlatformProblem.NOT_FOUND.with("There is no such meeting.")));
+    }
+
+    public FloorState member(UUID meetingId) {
+        FloorState floor = reader(meetingId);
+        if (role(floor, userId()).isEmpty()) {
+            throw forbidden("Only members of the space take part in its meetings.");
+        }
+        return floor;
+    }
+
+    /** The meeting, for reads of officers, owners and admins. */
+    public FloorState officerOrAdmin(UUID meetingId) {
+        FloorState floor = member(meetingId);
+        boolean isKnown =
+                floor.meeting().officers().includes(userId())
+                        || role(floor, userId()).filter(SpaceRole::isOwnerOrAdmin).isPresent();
+        return isKnown && !caller.require().hasBallotLink() ? floor : officer(meetingId);
+    }
+
+    public FloorState officer(UUID meetingId) {
+        return inOffice(meetingId, MeetingOfficers::includes, "an officer");
+    }
+
+    /** The meeting, for its chair and its secretary. */
+    public FloorState leader(UUID meetingId) {
+        return inOffice(meetingId, MeetingOfficers::leads, "the chair or the secretary");
+    }
+
+    public FloorState chair(UUID meetingId) {
+        return inOffice(
+                meetingId, (officers, user) -> officers.chairId().equals(user), "the chair");
+    }
+
+    /** Whether a person sees the meeting's space. Needs no request. */
+    public boolean maySee(FloorState floor, Optional<UUID> userId) {
+        return !visibility.isPrivate(floor.meeting().spaceId())
+                || userId.flatMap(user -> role(floor, user)).isPresent();
+    }
+
+    /**
+     * Asks proposal-service, so that a change of officers or of the agenda does not wait for its
+     * event.
+     */
+    private FloorState inOffice(
+            UUID meetingId, BiPredicate<MeetingOfficers, UUID> holds, String office) {
+        member(meetingId);
+        FloorState floor = floors.refresh(meetingId);
+        if (caller.require().hasBallotLink() || !holds.test(floor.meeting().officers(), userId())) {
+            throw forbidden("Only %s of the meeting can do this.".formatted(office));
+        }
+        return floor;
+    }
+
+    private Optional<SpaceRole> role(FloorState floor, UUID userId) {
+        return switch (members.find(floor.meeting().spaceId(), userId)) {
+            case Membership.Member(SpaceRole role) -> Optional.of(role);
+            case Membership.NotMember _ -> Optional.empty();
+            // Without user-service, an open vote goes on for those who are in.
+            case Membership.Unknown _
+                    when floor.desk().present().contains(userId)
+                            || floor.meeting().officers().includes(userId) ->
+                    Optional.of(SpaceRole.MEMBER);
+            case Membership.Unknown _ -> throw new ProblemException(SpaceRoles.unknown());
+        };
+    }
+
+    private static ProblemException forbidden(String detail) {
+        return new ProblemException(PlatformProblem.FORBIDDEN.with(detail));
+    }
+}

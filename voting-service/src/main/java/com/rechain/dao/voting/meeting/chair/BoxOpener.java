@@ -1,0 +1,57 @@
+package com.rechain.dao.voting.meeting.chair;
+
+import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxCreation;
+import com.rechain.dao.voting.box.BoxPublished;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.electorate.freeze.ElectorateFreezer;
+import com.rechain.dao.voting.counting.closing.VoteCloser;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Makes the box of a vote that was just published, and freezes its electorate at once. If that
+ * fails, the scheduler retries.
+ */
+@ApplicationScoped
+class BoxOpener {
+    private static final Duration PAUSE = Duration.ofMillis(25);
+    private static final int TRIES = 80;
+
+    private final Primary primary;
+    private final ElectorateFreezer freezer;
+    private final Boxes boxes;
+    private final VoteCloser closer;
+
+    BoxOpener(Primary primary, ElectorateFreezer freezer, Boxes boxes, VoteCloser closer) {
+        this.primary = primary;
+        this.freezer = freezer;
+        this.boxes = boxes;
+        this.closer = closer;
+    }
+
+    void open(ProposalPublished published) {
+        Box box = BoxCreation.check(published).orElseThrow();
+        primary.transact(connection -> BoxCreation.store(connection, box, published));
+        BoxPublished stored = new BoxPublished(box, published.weightDecimals());
+        // The event may have come first, or the start may be a moment ahead of this clock.
+        for (int tried = 0; tried < TRIES && !tryFreeze(stored); tried++) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        if (Objects.requireNonNull(box.meeting()).heldAt() != null) {
+            closer.closeNow(box.proposalId());
+        }
+    }
+
+    private boolean tryFreeze(BoxPublished stored) {
+        freezer.freezeNew(stored);
+        return boxes.status(stored.box().proposalId())
+                .filter(status -> status.state() != BoxState.WAITING)
+                .isPresent();
+    }
+}

@@ -1,0 +1,136 @@
+package com.rechain.dao.voting.meeting.chair;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.meeting.PlacedVote;
+import com.rechain.dao.voting.meeting.floor.FieldProblems;
+import com.rechain.dao.voting.meeting.floor.FloorMetrics;
+import com.rechain.dao.voting.meeting.floor.FloorPhase;
+import com.rechain.dao.voting.meeting.floor.FloorProgress;
+import com.rechain.dao.voting.meeting.floor.FloorReads;
+import com.rechain.dao.voting.meeting.floor.OutcomeReports;
+import com.rechain.dao.voting.meeting.floor.Registers;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jspecify.annotations.Nullable;
+
+/** Leads a meeting from item to item. It does not move on while a vote is open. */
+@ApplicationScoped
+class ChairService {
+    private final MeetingsApi meetings;
+    private final Floors floors;
+    private final FloorReads reads;
+    private final Registers registers;
+    private final OutcomeReports outcomes;
+    private final BoxOpener opener;
+    private final VoteEnds ends;
+    private final Boxes boxes;
+    private final FloorMetrics metrics;
+
+    ChairService(
+            @RestClient MeetingsApi meetings,
+            Floors floors,
+            FloorReads reads,
+            Registers registers,
+            OutcomeReports outcomes,
+            BoxOpener opener,
+            VoteEnds ends,
+            Boxes boxes,
+            FloorMetrics metrics) {
+        this.meetings = meetings;
+        this.floors = floors;
+        this.reads = reads;
+        this.registers = registers;
+        this.outcomes = outcomes;
+        this.opener = opener;
+        this.ends = ends;
+        this.boxes = boxes;
+        this.metrics = metrics;
+    }
+
+    void call(FloorState floor, @Nullable UUID subjectId) {
+        Meeting meeting = floor.meeting();
+        requireLive(floor);
+        if (subjectId != null
+                && meeting.item(subjectId).isEmpty()
+                && meeting.amendment(subjectId).isEmpty()) {
+            throw FieldProblems.of(
+                    "subjectId", "agenda", "The meeting has no item or amendment with this id.");
+        }
+        requireNoOtherVote(floor, subjectId);
+        floors.show(floor.id(), subjectId);
+    }
+
+    /**
+     * Publishes the vote, makes its box and freezes its electorate. A repeated request goes on with
+     * the same vote.
+     */
+    void open(FloorState floor, MeetingsApi.Opening opening) {
+        long startedAt = System.nanoTime();
+        requireLive(floor);
+        requireNoOtherVote(floor, opening.subjectId());
+        registers.require(floor, "excluded", opening.excluded());
+        outcomes.report(floor);
+        MeetingsApi.Opened opened = meetings.open(floor.id(), opening);
+        opener.open(opened.publication());
+        floors.store(opened.meeting());
+        if (!opening.subjectId().equals(floor.subjectId())) {
+            floors.show(floor.id(), opening.subjectId());
+        }
+        metrics.opened(startedAt);
+    }
+
+    /**
+     * Gives all votes of a postal meeting a later end. A repeated request moves those that a
+     * failure has left behind.
+     */
+    void extend(FloorState floor, UUID by, Instant endsAt) {
+        FloorProgress progress = reads.progress(floor);
+        List<PlacedVote> open = progress.openVotes();
+        if (!floor.isPostal()
+                || open.isEmpty()
+                || open.stream().anyMatch(vote -> progress.phase(vote) != FloorPhase.ACTIVE)) {
+            throw floor.refusal("Only a postal meeting can be extended, while its votes are open.");
+        }
+        List<Box> all = open.stream().map(vote -> boxes.find(vote.id()).orElseThrow()).toList();
+        VoteEnds.requireLater(all.getFirst(), floor.meeting().details().endsAt(), endsAt);
+        Meeting extended = meetings.extend(floor.id(), new MeetingsApi.Extension(by, endsAt));
+        all.forEach(box -> ends.extend(box, by, extended.details().endsAt()));
+        floors.store(extended);
+    }
+
+    void end(FloorState floor, UUID by) {
+        requireNoOtherVote(floor, null);
+        outcomes.report(floor);
+        floors.store(meetings.end(floor.id(), new MeetingsApi.Act(by)));
+    }
+
+    private static void requireLive(FloorState floor) {
+        if (floor.isPostal()) {
+            throw floor.refusal("All votes of a postal meeting open by themselves.");
+        }
+        if (floor.isOver()) {
+            throw floor.refusal("The minutes are finished, or the meeting was called off.");
+        }
+    }
+
+    private void requireNoOtherVote(FloorState floor, @Nullable UUID subjectId) {
+        for (PlacedVote vote : reads.progress(floor).openVotes()) {
+            if (!vote.subjectId().equals(subjectId)) {
+                throw new ProblemException(
+                        VotingProblem.VOTE_OPEN
+                                .with("Another vote of the meeting is open. It must end first.")
+                                .and("proposalId", vote.id()));
+            }
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package com.rechain.dao.voting.meeting.desk;
+
+import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.floor.FloorResponses;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The HTTP routes by which officers keep the journal of a meeting. */
+@Path("/api/v1/meetings/{id}/floor")
+@Tag(name = "meetings")
+@Authenticated
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class DeskResource {
+    private final FloorAccess access;
+    private final Floors floors;
+    private final JournalService journal;
+    private final DeskViews views;
+
+    DeskResource(FloorAccess access, Floors floors, JournalService journal, DeskViews views) {
+        this.access = access;
+        this.floors = floors;
+        this.journal = journal;
+        this.views = views;
+    }
+
+    /** The waiting proxies that an officer has compared with their forms. */
+    public record ProxyConfirmationRequest(
+            @NotNull @Size(min = 1, max = 1000) List<@NotNull @Min(1) Integer> numbers) {}
+
+    @GET
+    @Path("/desk")
+    @Operation(operationId = "getDesk", summary = "The members who are in, and all proxies")
+    @APIResponseSchema(value = DeskView.class, responseDescription = "The desk")
+    @Problems("forbidden: you are no officer, owner or admin")
+    @Problems("not-found: no such meeting, or you may not see it")
+    public Response desk(@PathParam("id") UUID meetingId) {
+        access.officerOrAdmin(meetingId);
+        return FloorResponses.of(views.desk(floors.read(meetingId).orElseThrow()));
+    }
+
+    @GET
+    @Path("/journal")
+    @Operation(
+            operationId = "getJournal",
+            summary = "All arrivals, departures and proxies of a meeting")
+    @APIResponseSchema(value = JournalView.class, responseDescription = "The journal")
+    @Problems("forbidden: you are no member")
+    @Problems("not-found: no such meeting, or you may not see it")
+    public Response journal(@PathParam("id") UUID meetingId) {
+        access.member(meetingId);
+        return FloorResponses.of(JournalView.of(floors.read(meetingId).orElseThrow().journal()));
+    }
+
+    @POST
+    @Path("/journal")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "enterInJournal",
+            summary = "Checks a member in or out, or enters or ends a proxy",
+            description =
+                    "Checking in ends the member's proxy. A proxy counts once a second officer has confirmed it, and then checks its giver out. Repeating a request changes nothing.")
+    @APIResponseSchema(value = DeskView.class, responseDescription = "The desk")
+    @Problems("forbidden: you are no officer")
+    @Problems("not-found: no such meeting, or you may not see it")
+    @Problems("meeting-state: it is over or postal, or has ended and heldAt is missing")
+    @Problems("proxy-limit, with limit")
+    @Problems("proxy-chain")
+    @Problems("journal-full")
+    public Response enter(@PathParam("id") UUID meetingId, @NotNull @Valid JournalRequest request) {
+        return FloorResponses.of(
+                views.desk(journal.enter(access.officer(meetingId), access.userId(), request)));
+    }
+
+    @POST
+    @Path("/confirmations")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "confirmProxies",
+            summary = "Confirms proxies that another officer has entered",
+            description = "Confirms all of them, or none.")
+    @APIResponseSchema(value = DeskView.class, responseDescription = "The desk")
+    @Problems("forbidden: you are no officer")
+    @Problems("second-officer-needed: you have entered one of them")
+    @Problems("not-found: no such meeting, or you may not see it")
+    @Problems("meeting-state: it is over")
+    @Problems("proxy-changed")
+    @Problems("proxy-limit, with limit")
+    @Problems("journal-full")
+    public Response confirm(
+            @PathParam("id") UUID meetingId, @NotNull @Valid ProxyConfirmationRequest request) {
+        return FloorResponses.of(
+                views.desk(
+                        journal.confirm(
+                                access.officer(meetingId), access.userId(), request.numbers())));
+    }
+}

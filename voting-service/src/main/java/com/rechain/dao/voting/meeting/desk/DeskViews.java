@@ -1,0 +1,82 @@
+package com.rechain.dao.voting.meeting.desk;
+
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.voting.box.meeting.DeskState;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.JournalEntry;
+import com.rechain.dao.voting.meeting.floor.Registers;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows a journal to the desk, and to one member. */
+@ApplicationScoped
+class DeskViews {
+    private final Registers registers;
+
+    DeskViews(Registers registers) {
+        this.registers = registers;
+    }
+
+    DeskView desk(FloorState floor) {
+        DeskState desk = floor.desk();
+        return new DeskView(
+                desk.size(),
+                desk.present().stream().sorted().toList(),
+                desk.proxies().stream().map(DeskView.DeskProxy::of).toList(),
+                registers.attendance(floor));
+    }
+
+    /**
+     * Has the partners' names, because the member may not see the list of members. Former members
+     * are left out.
+     */
+    MyFloorView mine(FloorState floor, UUID memberId) {
+        DeskState desk = floor.desk();
+        List<JournalEntry> proxies =
+                desk.proxies().stream()
+                        .filter(proxy -> parties(proxy).anyMatch(memberId::equals))
+                        .toList();
+        Map<UUID, ElectorateApi.RegisterEntry> people =
+                registers.members(
+                        floor.meeting().spaceId(),
+                        Stream.concat(
+                                        Stream.of(memberId),
+                                        proxies.stream().flatMap(DeskViews::parties))
+                                .toList());
+        MyFloorView.ProxyPartner holder = null;
+        List<MyFloorView.ProxyPartner> givers = new ArrayList<>();
+        for (JournalEntry proxy : proxies) {
+            if (proxy.holderId().equals(memberId)) {
+                partner(people.get(proxy.line().memberId()), proxy).ifPresent(givers::add);
+            } else {
+                holder = partner(people.get(proxy.holderId()), proxy).orElse(null);
+            }
+        }
+        ElectorateApi.RegisterEntry own = people.get(memberId);
+        return new MyFloorView(
+                desk.present().contains(memberId),
+                own == null ? "0" : own.weight(),
+                holder,
+                givers,
+                desk.size(),
+                DeskState.markOf(memberId));
+    }
+
+    private static Stream<UUID> parties(JournalEntry proxy) {
+        return Stream.of(proxy.line().memberId(), proxy.holderId());
+    }
+
+    private static Optional<MyFloorView.ProxyPartner> partner(
+            ElectorateApi.@Nullable RegisterEntry person, JournalEntry proxy) {
+        return Optional.ofNullable(person)
+                .map(known ->
+                        new MyFloorView.ProxyPartner(
+                                known.id(), known.name(), known.weight(), !proxy.isPending()));
+    }
+}

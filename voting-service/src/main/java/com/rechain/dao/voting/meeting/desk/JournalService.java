@@ -1,0 +1,173 @@
+package com.rechain.dao.voting.meeting.desk;
+
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.meeting.JournalEntry;
+import com.rechain.dao.voting.box.meeting.JournalRows;
+import com.rechain.dao.voting.meeting.floor.FieldProblems;
+import com.rechain.dao.voting.meeting.floor.FloorMetrics;
+import com.rechain.dao.voting.meeting.floor.Registers;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the journal of a meeting under its lock. Each method returns the meeting with the new
+ * entries.
+ */
+@ApplicationScoped
+class JournalService {
+    private static final int LOCKS = 16;
+
+    /**
+     * Writers of one meeting wait here, so that a crowd at the door does not take the connections
+     * of ballots.
+     */
+    private final List<ReentrantLock> turns =
+            Stream.generate(() -> new ReentrantLock(true)).limit(LOCKS).toList();
+
+    private final Floors floors;
+    private final Registers registers;
+    private final InviteeService invitees;
+    private final Boxes boxes;
+    private final Primary primary;
+    private final Invalidations invalidations;
+    private final FloorMetrics metrics;
+    private final Clock clock;
+
+    JournalService(
+            Floors floors,
+            Registers registers,
+            InviteeService invitees,
+            Boxes boxes,
+            Primary primary,
+            Invalidations invalidations,
+            FloorMetrics metrics,
+            Clock clock) {
+        this.floors = floors;
+        this.registers = registers;
+        this.invitees = invitees;
+        this.boxes = boxes;
+        this.primary = primary;
+        this.invalidations = invalidations;
+        this.metrics = metrics;
+        this.clock = clock;
+    }
+
+    FloorState join(FloorState floor, UUID memberId) {
+        admit(floor, memberId);
+        return write(floor, memberId, null, JournalChange::join);
+    }
+
+    FloorState enter(FloorState floor, UUID by, JournalRequest request) {
+        UUID member = request.memberId();
+        Consumer<JournalChange> act =
+                switch (request.kind()) {
+                    case IN -> {
+                        admit(floor, member);
+                        yield change -> change.checkIn(member);
+                    }
+                    case PROXY -> {
+                        UUID holder = holder(floor, request);
+                        yield change -> change.giveProxy(member, holder);
+                    }
+                    case OUT -> change -> change.checkOut(member);
+                    case PROXY_ENDED -> change -> change.endProxy(member);
+                };
+        Instant heldAt = request.heldAt();
+        return write(floor, by, heldAt == null ? null : heldAt.truncatedTo(ChronoUnit.MICROS), act);
+    }
+
+    /** Confirms all of these proxies, or none. */
+    FloorState confirm(FloorState floor, UUID by, List<Integer> numbers) {
+        return write(
+                floor, by, null, change -> numbers.stream().distinct().forEach(change::confirm));
+    }
+
+    /**
+     * A latecomer who was an invitee at the opening counts in the open vote only with an entry in
+     * its electorate.
+     */
+    private void admit(FloorState floor, UUID memberId) {
+        registers.require(floor, "memberId", List.of(memberId));
+        floor.meeting().votes().reversed().stream()
+                .filter(vote -> vote.outcome() == null)
+                .findFirst()
+                .flatMap(vote -> boxes.find(vote.proposalId()))
+                .ifPresent(box -> invitees.admit(memberId, box));
+    }
+
+    private UUID holder(FloorState floor, JournalRequest request) {
+        UUID holderId = request.holderId();
+        if (holderId == null) {
+            throw FieldProblems.of("holderId", "required", "Name the holder of the proxy.");
+        }
+        if (registers.require(floor, "memberId", List.of(request.memberId())).values().stream()
+                .anyMatch(giver -> giver.weight().equals("0"))) {
+            throw FieldProblems.of(
+                    "memberId", "weight", "This member has no weight, and so no vote to give.");
+        }
+        registers.require(floor, "holderId", List.of(holderId));
+        return holderId;
+    }
+
+    private FloorState write(
+            FloorState known, UUID by, @Nullable Instant heldAt, Consumer<JournalChange> act) {
+        ReentrantLock turn = turn(known.id());
+        try {
+            return primary.transact(connection -> {
+                FloorState floor = floors.lock(connection, known.id());
+                JournalChange change =
+                        new JournalChange(
+                                floor, by, clock.instant().truncatedTo(ChronoUnit.MICROS), heldAt);
+                act.accept(change);
+                return append(connection, floor, change.entries());
+            });
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private FloorState append(Connection connection, FloorState floor, List<JournalEntry> entries)
+            throws SQLException {
+        if (!entries.isEmpty()) {
+            JournalRows.append(connection, floor.id(), entries);
+            invalidations.afterCommit(List.of(Floors.tag(floor.id())));
+            metrics.entered(entries.size());
+        }
+        return new FloorState(floor.meeting(), floor.subjectId(), floor.desk().with(entries));
+    }
+
+    private ReentrantLock turn(UUID meetingId) {
+        ReentrantLock turn = turns.get(Math.floorMod(meetingId.hashCode(), LOCKS));
+        try {
+            if (turn.tryLock(3, TimeUnit.SECONDS)) {
+                return turn;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        throw new ProblemException(
+                PlatformProblem.UNAVAILABLE
+                        .with(
+                                "Many members are checking in at once. Nothing was stored. Try again.")
+                        .retryAfter(Duration.ofSeconds(1)));
+    }
+}

@@ -1,0 +1,28 @@
+package com.rechain.dao.voting.meeting.desk;
+
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** A member's own presence and proxies. */
+@Schema(name = "MyFloor")
+public record MyFloorView(
+        boolean present,
+        @Schema(ref = "WholeNumber", description = "The member's own weight") String weight,
+        @Schema(description = "The holder of the member's proxy") @Nullable ProxyPartner proxy,
+        @Schema(description = "The members whose proxies the member holds")
+                List<ProxyPartner> holds,
+        int journal,
+        @Schema(
+                        description =
+                                "Read this again when the floor's marks[mark] is greater than journal")
+                int mark) {
+
+    /** The other side of a proxy. */
+    public record ProxyPartner(
+            UUID id,
+            String name,
+            @Schema(ref = "WholeNumber") String weight,
+            @Schema(description = "False while it waits for a second officer") boolean confirmed) {}
+}

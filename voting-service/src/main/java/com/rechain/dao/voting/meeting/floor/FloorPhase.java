@@ -1,0 +1,17 @@
+package com.rechain.dao.voting.meeting.floor;
+
+/** The phase of a meeting's vote. */
+public enum FloorPhase {
+    PENDING,
+    ACTIVE,
+    /** The vote has ended, and waits for the tellers' sheet. */
+    PAPER,
+    TALLYING,
+    CLOSED,
+    HELD,
+    CANCELED;
+
+    public boolean isOpen() {
+        return this == PENDING || this == ACTIVE;
+    }
+}

@@ -1,0 +1,86 @@
+package com.rechain.dao.voting.meeting.floor;
+
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.PlacedVote;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A meeting with the status of each of its votes. It is cheap to read, because it has no counts.
+ *
+ * @param statuses by proposal; a vote that has just been published may lack its box
+ */
+public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Instant now) {
+    public List<PlacedVote> votes() {
+        return PlacedVote.allOf(floor.meeting());
+    }
+
+    public List<PlacedVote> openVotes() {
+        return votes().stream().filter(vote -> phase(vote).isOpen()).toList();
+    }
+
+    /** The subject of the open vote, or else the one that the chair has called. */
+    public @Nullable UUID subjectId() {
+        List<PlacedVote> open = openVotes();
+        return floor.isPostal() || open.isEmpty() ? floor.subjectId() : open.getLast().subjectId();
+    }
+
+    /** The last vote on the subject, once it has a box. */
+    public Optional<PlacedVote> current() {
+        UUID subjectId = subjectId();
+        return votes().reversed().stream()
+                .filter(vote ->
+                        vote.subjectId().equals(subjectId) && statuses.containsKey(vote.id()))
+                .findFirst();
+    }
+
+    BoxStatus status(PlacedVote vote) {
+        return Objects.requireNonNull(statuses.get(vote.id()));
+    }
+
+    public FloorPhase phase(PlacedVote vote) {
+        BoxStatus status = statuses.get(vote.id());
+        if (status == null) {
+            return vote.vote().outcome() == null ? FloorPhase.PENDING : FloorPhase.CANCELED;
+        }
+        return status.state() == BoxState.AWAITING_PAPER
+                ? FloorPhase.PAPER
+                : FloorPhase.valueOf(status.phaseAt(now).name());
+    }
+
+    List<FloorVoteState> states() {
+        return votes().stream()
+                .map(vote ->
+                        new FloorVoteState(
+                                vote.id(),
+                                vote.item().id(),
+                                vote.amendmentId(),
+                                phase(vote),
+                                statuses.containsKey(vote.id()) ? status(vote).outcome() : null))
+                .toList();
+    }
+
+    /** The next instant at which a phase changes without a write. */
+    public Optional<Instant> nextEnd() {
+        return statuses.values().stream()
+                .map(BoxStatus::endsAt)
+                .filter(now::isBefore)
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Whether more than ballots and the journal has changed. */
+    public boolean hasMovedSince(FloorProgress earlier) {
+        return floor.meeting().version() != earlier.floor.meeting().version()
+                || !Objects.equals(subjectId(), earlier.subjectId())
+                || !statuses.equals(earlier.statuses)
+                || !states().equals(earlier.states());
+    }
+}

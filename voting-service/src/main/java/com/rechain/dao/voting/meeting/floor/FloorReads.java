@@ -1,0 +1,146 @@
+package com.rechain.dao.voting.meeting.floor;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.outcome.Present;
+import com.rechain.dao.tally.record.MeetingRecords;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.attendance.VoteRoll;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.meeting.PlacedVote;
+import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Reads the state of a meeting from the primary, because a hall cannot wait for a replica. */
+@ApplicationScoped
+public class FloorReads {
+    private static final Duration NEAR_END = Duration.ofMinutes(5);
+
+    private final Floors floors;
+    private final Boxes boxes;
+    private final Registers registers;
+    private final Primary primary;
+    private final Clock clock;
+
+    FloorReads(Floors floors, Boxes boxes, Registers registers, Primary primary, Clock clock) {
+        this.floors = floors;
+        this.boxes = boxes;
+        this.registers = registers;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    public FloorProgress progress(UUID meetingId) {
+        return progress(floors.read(meetingId).orElseThrow());
+    }
+
+    public FloorProgress progress(FloorState floor) {
+        List<UUID> ids = floor.meeting().votes().stream().map(MeetingVote::proposalId).toList();
+        return new FloorProgress(
+                floor,
+                ids.isEmpty()
+                        ? Map.of()
+                        : primary.call(connection -> BoxRows.statuses(connection, ids)),
+                clock.instant());
+    }
+
+    public FloorView view(UUID meetingId) {
+        return view(progress(meetingId));
+    }
+
+    /** Adds the counts. */
+    public FloorView view(FloorProgress progress) {
+        FloorState floor = progress.floor();
+        Meeting meeting = floor.meeting();
+        UUID subjectId = progress.subjectId();
+        return new FloorView(
+                meeting.id(),
+                progress.now(),
+                meeting.state().name(),
+                meeting.version(),
+                meeting.textVersion(),
+                floor.canJoin(progress.now()),
+                Optional.ofNullable(subjectId)
+                        .flatMap(meeting::itemOf)
+                        .map(MeetingItem::id)
+                        .orElse(null),
+                subjectId,
+                progress.current().map(vote -> vote(progress, vote)).orElse(null),
+                progress.states(),
+                registers.attendance(floor),
+                floor.desk().size(),
+                floor.desk().marks());
+    }
+
+    /** The voters who are in, and have no ballot in the current vote. */
+    List<UUID> missing(UUID meetingId) {
+        FloorProgress progress = progress(meetingId);
+        Set<UUID> present = progress.floor().desk().present();
+        return progress.current().map(this::roll).stream()
+                .flatMap(roll ->
+                        roll.own().keySet().stream()
+                                .filter(id -> present.contains(id) && !roll.voted().contains(id)))
+                .sorted()
+                .toList();
+    }
+
+    private FloorVote vote(FloorProgress progress, PlacedVote placed) {
+        BoxStatus status = progress.status(placed);
+        FloorPhase phase = progress.phase(placed);
+        MeetingVote vote = placed.vote();
+        VoteRoll roll = roll(placed);
+        Present present =
+                logged(status)
+                        .orElseGet(() ->
+                                roll.attendance(progress.floor().journal(), status).present());
+        return new FloorVote(
+                placed.id(),
+                placed.item().id(),
+                placed.amendmentId(),
+                vote.kind().name(),
+                vote.textHash(),
+                phase,
+                status.outcome(),
+                status.startsAt(),
+                status.endsAt(),
+                vote.heldAt(),
+                phase == FloorPhase.ACTIVE
+                        && status.endsAt().isBefore(progress.now().plus(NEAR_END)),
+                roll.box().rules().allowsPaper()
+                        && !primary.call(connection -> SheetRows.isWaived(connection, placed.id())),
+                vote.excluded(),
+                roll.turnout(),
+                present.voters());
+    }
+
+    /** The attendance in a result. Lines that are entered afterwards do not change it. */
+    private Optional<Present> logged(BoxStatus status) {
+        return status.state() == BoxState.CLOSED
+                ? primary.call(connection ->
+                                LogRecordRows.document(
+                                        connection, status.proposalId(), VoteRecord.Kind.ATTENDED))
+                        .map(MeetingRecords::present)
+                : Optional.empty();
+    }
+
+    private VoteRoll roll(PlacedVote vote) {
+        Box box = boxes.find(vote.id()).orElseThrow();
+        return primary.call(connection -> VoteRoll.read(connection, box));
+    }
+}

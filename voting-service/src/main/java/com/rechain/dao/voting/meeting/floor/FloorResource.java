@@ -1,0 +1,60 @@
+package com.rechain.dao.voting.meeting.floor;
+
+import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.meeting.access.FloorAccess;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Shows the state of a meeting over HTTP. */
+@Path("/api/v1/meetings/{id}/floor")
+@Tag(name = "meetings")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class FloorResource {
+    private final FloorAccess access;
+    private final FloorReads reads;
+
+    FloorResource(FloorAccess access, FloorReads reads) {
+        this.access = access;
+        this.reads = reads;
+    }
+
+    /** The voters who are in and have not voted. */
+    public record MissingVoters(List<UUID> memberIds) {}
+
+    @GET
+    @Operation(
+            operationId = "getFloor",
+            summary = "The current item, the votes and the attendance of a meeting",
+            description = "To follow a meeting, use its stream.")
+    @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
+    @Problems("not-found: no such meeting, or you may not see it")
+    public Response floor(@PathParam("id") UUID meetingId) {
+        return FloorResponses.of(reads.view(access.reader(meetingId).id()));
+    }
+
+    @GET
+    @Path("/missing")
+    @Authenticated
+    @Operation(
+            operationId = "getMissingVoters",
+            summary = "The members who are in and have no ballot in the current vote")
+    @APIResponseSchema(value = MissingVoters.class, responseDescription = "The members")
+    @Problems("forbidden: you are no officer, owner or admin")
+    @Problems("not-found: no such meeting, or you may not see it")
+    public Response missing(@PathParam("id") UUID meetingId) {
+        return FloorResponses.of(
+                new MissingVoters(reads.missing(access.officerOrAdmin(meetingId).id())));
+    }
+}

@@ -1,0 +1,13 @@
+package com.rechain.dao.voting.meeting.floor;
+
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** How far one of a meeting's votes has come. */
+public record FloorVoteState(
+        UUID proposalId,
+        UUID itemId,
+        @Nullable UUID amendmentId,
+        FloorPhase phase,
+        @Schema(ref = "Outcome") @Nullable String outcome) {}

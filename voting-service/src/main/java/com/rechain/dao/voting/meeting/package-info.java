@@ -1,0 +1,12 @@
+/**
+ * General meetings as they are held. proposal-service has the agenda; {@code box.meeting} keeps a
+ * copy of it, and the journal of who is there.
+ *
+ * <p>{@code access} checks a caller's office. {@code desk} writes the journal, and {@code chair}
+ * opens and closes votes. {@code floor} reads the state that all pages show, and {@code stream}
+ * sends it. The other packages take paper ballots and write the minutes' record and archive.
+ */
+@NullMarked
+package com.rechain.dao.voting.meeting;
+
+import org.jspecify.annotations.NullMarked;

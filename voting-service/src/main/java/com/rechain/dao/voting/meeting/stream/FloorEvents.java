@@ -1,0 +1,65 @@
+package com.rechain.dao.voting.meeting.stream;
+
+import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
+import com.rechain.dao.voting.meeting.floor.FloorProgress;
+import com.rechain.dao.voting.meeting.floor.FloorReads;
+import com.rechain.dao.voting.meeting.floor.FloorView;
+import com.rechain.dao.voting.overview.stream.StreamEvent;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Encodes the state of a meeting as server-sent events. */
+@ApplicationScoped
+class FloorEvents {
+    private final AtomicLong numbers = new AtomicLong();
+    private final FloorReads reads;
+    private final ResponseCacheFactory json;
+    private final Clock clock;
+
+    FloorEvents(FloorReads reads, ResponseCacheFactory json, Clock clock) {
+        this.reads = reads;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    /**
+     * A read of a meeting with its counts.
+     *
+     * @param id equal as long as only the time changes
+     */
+    record Reading(FloorProgress progress, FloorView view, String id, long number) {}
+
+    FloorProgress progress(UUID meetingId) {
+        return reads.progress(meetingId);
+    }
+
+    Reading count(FloorProgress progress) {
+        FloorView view = reads.view(progress);
+        return new Reading(
+                progress,
+                view,
+                StreamEvent.idOf(json.write(view.at(Instant.EPOCH))),
+                numbers.incrementAndGet());
+    }
+
+    /** The event has the time of this call, because phones set their countdown by it. */
+    StreamEvent encode(Reading reading) {
+        return StreamEvent.of(
+                reading.id(),
+                reading.number(),
+                0,
+                json.write(reading.view().at(clock.instant())),
+                reading.progress().floor().isOver());
+    }
+
+    long nanosUntilAnEnd(FloorProgress progress) {
+        return progress.nextEnd()
+                .map(end -> TimeUnit.NANOSECONDS.convert(Duration.between(clock.instant(), end)))
+                .orElse(Long.MAX_VALUE);
+    }
+}

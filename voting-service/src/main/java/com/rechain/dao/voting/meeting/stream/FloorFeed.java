@@ -1,0 +1,116 @@
+package com.rechain.dao.voting.meeting.stream;
+
+import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.meeting.floor.FloorProgress;
+import com.rechain.dao.voting.overview.stream.StreamEvent;
+import com.rechain.dao.voting.overview.stream.StreamSubscriber;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A meeting that is watched on this instance. One thread calls {@link #follow}; any thread may call
+ * the other methods.
+ */
+final class FloorFeed {
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+
+    private final UUID meetingId;
+    private final FloorEvents events;
+    private final FloorPace pace;
+    private final Set<StreamSubscriber> viewers = ConcurrentHashMap.newKeySet();
+    private final Semaphore announced = new Semaphore(0);
+    private volatile Set<String> tags;
+    private volatile FloorEvents.@Nullable Reading newest;
+
+    FloorFeed(UUID meetingId, FloorEvents events, FloorPace pace) {
+        this.meetingId = meetingId;
+        this.events = events;
+        this.pace = pace;
+        tags = Set.of(Floors.tag(meetingId));
+    }
+
+    Set<StreamSubscriber> viewers() {
+        return viewers;
+    }
+
+    /** Wakes the feed if the tag is that of its meeting, or of one of its votes. Never blocks. */
+    void changed(String tag) {
+        if (tags.contains(tag)) {
+            announced.release();
+        }
+    }
+
+    /** The last read. The first is made once for all callers that ask at the same time. */
+    FloorEvents.Reading newest() {
+        FloorEvents.Reading known = newest;
+        return known == null ? first() : known;
+    }
+
+    private synchronized FloorEvents.Reading first() {
+        FloorEvents.Reading known = newest;
+        return known == null ? send(look()) : known;
+    }
+
+    /** Sends a new viewer the event that it has missed since its first, if there is one. */
+    void catchUp(StreamSubscriber viewer, FloorEvents.Reading first) {
+        FloorEvents.Reading known = newest;
+        if (known != null && known.number() != first.number()) {
+            viewer.offer(events.encode(known));
+        }
+    }
+
+    /**
+     * Waits at most half a second for a change, and sends it if it is due.
+     *
+     * @param hearsAll whether every change is announced to this instance; if not, it polls
+     */
+    void follow(boolean hearsAll) throws InterruptedException {
+        FloorProgress shown = newest().progress();
+        long due = Math.min(pace.untilCounts(System.nanoTime()), events.nanosUntilAnEnd(shown));
+        long poll = FloorPace.POLL.toNanos();
+        boolean mayHaveChanged =
+                announced.tryAcquire(Math.min(due, poll), TimeUnit.NANOSECONDS) || !hearsAll;
+        if (mayHaveChanged || due <= poll) {
+            mayHaveChanged |= announced.drainPermits() > 0;
+            FloorProgress progress = look();
+            if (pace.counts(System.nanoTime(), progress.hasMovedSince(shown), mayHaveChanged)) {
+                send(progress);
+            }
+            Thread.sleep(BETWEEN_LOOKS);
+        }
+    }
+
+    private FloorProgress look() {
+        FloorProgress progress = events.progress(meetingId);
+        Set<String> current =
+                Stream.concat(
+                                Stream.of(Floors.tag(meetingId)),
+                                progress.votes().stream().map(vote -> VoteChanges.tag(vote.id())))
+                        .collect(Collectors.toSet());
+        if (!current.equals(tags)) {
+            tags = current;
+            // A new vote may have changed before its tag was known.
+            announced.release();
+        }
+        return progress;
+    }
+
+    private FloorEvents.Reading send(FloorProgress progress) {
+        FloorEvents.Reading before = newest;
+        FloorEvents.Reading reading = events.count(progress);
+        newest = reading;
+        if (before == null || !before.id().equals(reading.id())) {
+            StreamEvent event = events.encode(reading);
+            viewers.forEach(viewer -> viewer.offer(event));
+        }
+        return reading;
+    }
+}

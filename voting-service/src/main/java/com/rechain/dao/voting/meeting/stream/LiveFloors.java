@@ -1,0 +1,169 @@
+package com.rechain.dao.voting.meeting.stream;
+
+import com.rechain.dao.platform.cache.CacheRegistry;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CallerCheck;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
+import com.rechain.dao.platform.storage.announce.Announcements;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.floor.FloorMetrics;
+import com.rechain.dao.voting.overview.stream.StreamConfig;
+import com.rechain.dao.voting.overview.stream.StreamSubscriber;
+import com.rechain.dao.voting.overview.stream.StreamTopic;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+
+/**
+ * Runs the feeds of the watched meetings. Each has two virtual threads: one sends events, and one
+ * checks the viewers beside it, so that an event never waits for user-service.
+ */
+@ApplicationScoped
+class LiveFloors {
+    private static final Logger LOG = Logger.getLogger(LiveFloors.class);
+
+    private final Map<UUID, FloorFeed> feeds = new ConcurrentHashMap<>();
+    private final FloorEvents events;
+    private final FloorAccess access;
+    private final CallerCheck callers;
+    private final Announcements announcements;
+    private final StreamConfig config;
+    private final Activity activity;
+    private final FloorMetrics metrics;
+
+    LiveFloors(
+            FloorEvents events,
+            FloorAccess access,
+            CallerCheck callers,
+            Announcements announcements,
+            StreamConfig config,
+            Activity activity,
+            FloorMetrics metrics) {
+        this.events = events;
+        this.access = access;
+        this.callers = callers;
+        this.announcements = announcements;
+        this.config = config;
+        this.activity = activity;
+        this.metrics = metrics;
+    }
+
+    private interface Task {
+        void run() throws InterruptedException;
+    }
+
+    void start(@Observes StartupEvent event, CacheRegistry caches) {
+        caches.observe((tag, _) -> feeds.values().forEach(feed -> feed.changed(tag)));
+    }
+
+    void stop(@Observes ShutdownEvent event) {
+        feeds.clear();
+    }
+
+    FloorEvents.Reading newest(UUID meetingId) {
+        return feed(meetingId, _ -> {}).newest();
+    }
+
+    /** The events of a meeting after {@code first}. */
+    StreamTopic after(FloorEvents.Reading first) {
+        UUID meetingId = first.view().meetingId();
+        return new StreamTopic() {
+            @Override
+            public void join(StreamSubscriber viewer) {
+                feed(meetingId, feed -> feed.viewers().add(viewer)).catchUp(viewer, first);
+            }
+
+            @Override
+            public void leave(StreamSubscriber viewer) {
+                Optional.ofNullable(feeds.get(meetingId))
+                        .ifPresent(feed -> feed.viewers().remove(viewer));
+            }
+        };
+    }
+
+    /**
+     * @param use runs while the feed cannot be dropped
+     */
+    private FloorFeed feed(UUID meetingId, Consumer<FloorFeed> use) {
+        FloorFeed fresh =
+                new FloorFeed(
+                        meetingId,
+                        events,
+                        new FloorPace(config.pause(), config.refresh(), System.nanoTime()));
+        FloorFeed feed =
+                feeds.compute(
+                        meetingId,
+                        (_, known) -> {
+                            FloorFeed kept = known == null ? fresh : known;
+                            use.accept(kept);
+                            return kept;
+                        });
+        if (feed == fresh) {
+            metrics.watched(1);
+            repeat(
+                    meetingId,
+                    feed,
+                    () -> feed.follow(announcements.lease().completeSince() != Long.MAX_VALUE));
+            repeat(meetingId, feed, () -> guard(meetingId, feed));
+        }
+        return feed;
+    }
+
+    private void guard(UUID meetingId, FloorFeed feed) throws InterruptedException {
+        // Keeps the schedulers at their full pace.
+        activity.note();
+        Thread.sleep(config.refresh());
+        if (feeds.computeIfPresent(
+                        meetingId, (_, known) -> known.viewers().isEmpty() ? null : known)
+                == null) {
+            metrics.watched(-1);
+            return;
+        }
+        FloorState floor = feed.newest().progress().floor();
+        for (StreamSubscriber viewer : feed.viewers()) {
+            if (!mayStay(floor, viewer)) {
+                viewer.end(FloorPace.POLL);
+            }
+        }
+    }
+
+    /** A viewer stays while user-service cannot tell, until the token expires. */
+    private boolean mayStay(FloorState floor, StreamSubscriber viewer) {
+        try {
+            return access.maySee(
+                    floor, viewer.caller().filter(callers::isSignedIn).map(Caller::userId));
+        } catch (ProblemException _) {
+            return true;
+        }
+    }
+
+    private void repeat(UUID meetingId, FloorFeed feed, Task task) {
+        Thread.ofVirtual()
+                .name("live-floor")
+                .start(() -> {
+                    while (feeds.get(meetingId) == feed) {
+                        try {
+                            task.run();
+                        } catch (InterruptedException _) {
+                            return;
+                        } catch (RuntimeException e) {
+                            RetryLog.failedTo("update the streams of meeting " + meetingId, LOG, e);
+                            LockSupport.parkNanos(config.pause().toNanos());
+                            feed.changed(Floors.tag(meetingId));
+                        }
+                    }
+                });
+    }
+}

@@ -1,0 +1,222 @@
+package com.rechain.dao.voting.meeting.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.voting.box.meeting.DeskState;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class JournalChangeTest {
+    private static final Instant NOTICED = Instant.parse("2027-03-01T09:00:00Z");
+    private static final Instant START = Instant.parse("2027-04-01T19:00:00Z");
+    private static final UUID CHAIR = new UUID(0, 1);
+    private static final UUID SECRETARY = new UUID(0, 2);
+    private static final UUID ADA = new UUID(0, 3);
+    private static final UUID GUS = new UUID(0, 4);
+    private static final UUID HANA = new UUID(0, 5);
+
+    private DeskState desk = DeskState.EMPTY;
+    private MeetingForm form = MeetingForm.HYBRID;
+    private MeetingState state = MeetingState.NOTICED;
+    private Instant now = START.plusSeconds(3_600);
+
+    @Test
+    void aRepeatedRequestAddsNothing() {
+        for (Consumer<JournalChange> act :
+                List.<Consumer<JournalChange>>of(
+                        change -> change.checkIn(GUS),
+                        change -> change.checkOut(GUS),
+                        change -> change.giveProxy(GUS, ADA),
+                        change -> change.endProxy(GUS))) {
+            assertThat(as(SECRETARY, act)).hasSize(1);
+            assertThat(as(SECRETARY, act)).isEmpty();
+        }
+    }
+
+    @Test
+    void aProxyChecksItsGiverOutAndAnArrivalEndsIt() {
+        as(GUS, JournalChange::join);
+
+        assertThat(as(GUS, change -> change.giveProxy(GUS, ADA))).containsExactly("OUT", "PROXY");
+        assertThat(as(GUS, JournalChange::join)).containsExactly("PROXY_ENDED", "IN");
+        assertThat(desk.proxies()).isEmpty();
+    }
+
+    @Test
+    void aWaitingProxyCountsOnlyForTheLimit() {
+        as(SECRETARY, change -> change.giveProxy(GUS, ADA));
+
+        assertThat(desk.journal().lines()).isEmpty();
+        assertRefused("proxy-limit", () -> as(HANA, change -> change.giveProxy(HANA, ADA)));
+        assertThat(as(CHAIR, change -> change.confirm(1))).containsExactly("PROXY");
+        assertThat(as(CHAIR, change -> change.confirm(1))).isEmpty();
+        assertThat(desk.holders()).isEqualTo(Map.of(GUS, ADA));
+    }
+
+    @Test
+    void aConfirmationIsOnlyForTheProxyThatTheOfficerSaw() {
+        as(SECRETARY, change -> change.giveProxy(GUS, ADA));
+        as(SECRETARY, change -> change.giveProxy(GUS, HANA));
+        assertRefused("proxy-changed", () -> as(CHAIR, change -> change.confirm(1)));
+
+        as(GUS, JournalChange::join);
+        assertRefused("proxy-changed", () -> as(CHAIR, change -> change.confirm(2)));
+        assertRefused("proxy-changed", () -> as(CHAIR, change -> change.confirm(99)));
+    }
+
+    @Test
+    void aHolderIsAnotherMemberWhoHasKeptTheirOwnVote() {
+        as(GUS, change -> change.giveProxy(GUS, ADA));
+
+        assertRefused("proxy-chain", () -> as(HANA, change -> change.giveProxy(HANA, GUS)));
+        assertRefused("malformed-request", () -> as(HANA, change -> change.giveProxy(HANA, HANA)));
+    }
+
+    @Test
+    void aProxyThatIsEnteredAfterwardsMustFitBesideLaterOnes() {
+        as(GUS, change -> change.giveProxy(GUS, ADA));
+        assertRefused("proxy-limit", () -> at(START, change -> change.giveProxy(HANA, ADA)));
+
+        at(START.plusSeconds(60), change -> change.checkIn(HANA));
+        assertThat(at(START, change -> change.giveProxy(HANA, ADA))).containsExactly("PROXY");
+    }
+
+    @Test
+    void thePrintedListIsEnteredAfterTheEndUntilTheMinutesAreFinished() {
+        state = MeetingState.ENDED;
+        at(START, change -> change.giveProxy(GUS, ADA));
+        at(START.plusSeconds(60), change -> change.checkIn(GUS));
+        as(CHAIR, change -> change.confirm(1));
+
+        assertThat(desk.journal().proxiesAt(START)).isEqualTo(Map.of(GUS, ADA));
+        assertThat(desk.proxies()).isEmpty();
+        assertRefused("meeting-state", () -> as(SECRETARY, change -> change.checkIn(ADA)));
+        assertRefused(
+                "malformed-request",
+                () -> at(NOTICED.minusSeconds(1), change -> change.checkIn(ADA)));
+        assertRefused(
+                "malformed-request", () -> at(now.plusSeconds(9), change -> change.checkIn(ADA)));
+        state = MeetingState.FINISHED;
+        assertRefused("meeting-state", () -> at(START, change -> change.checkIn(ADA)));
+    }
+
+    @Test
+    void membersJoinNeitherAHallNorHoursAhead() {
+        form = MeetingForm.HALL;
+        assertRefused("join-closed", () -> as(GUS, JournalChange::join));
+
+        form = MeetingForm.ONLINE;
+        now = START.minusSeconds(7_200);
+        assertRefused("join-closed", () -> as(GUS, JournalChange::join));
+    }
+
+    @Test
+    void aPostalMeetingTakesOnlyProxiesAndOnlyUntilItsStart() {
+        form = MeetingForm.POSTAL;
+        now = NOTICED;
+        assertThat(as(GUS, change -> change.giveProxy(GUS, ADA))).containsExactly("PROXY");
+        assertRefused("meeting-state", () -> as(SECRETARY, change -> change.checkIn(ADA)));
+
+        now = START;
+        assertRefused("meeting-state", () -> as(GUS, change -> change.endProxy(GUS)));
+    }
+
+    @Test
+    void aClockThatIsBehindDoesNotReorderEntries() {
+        as(GUS, JournalChange::join);
+        now = now.minusSeconds(5);
+        as(GUS, change -> change.checkOut(GUS));
+
+        assertThat(desk.present()).isEmpty();
+    }
+
+    @Test
+    void oneMemberCannotFillTheJournal() {
+        while (desk.size() < JournalChange.MAX_OWN_ENTRIES) {
+            as(GUS, JournalChange::join);
+            as(GUS, change -> change.checkOut(GUS));
+        }
+
+        assertRefused("journal-full", () -> as(GUS, JournalChange::join));
+        assertThat(as(SECRETARY, change -> change.checkIn(GUS))).containsExactly("IN");
+    }
+
+    @Test
+    void anArrivalMarksTheMemberAndTheHolderButNoOther() {
+        as(HANA, JournalChange::join);
+        as(GUS, change -> change.giveProxy(GUS, ADA));
+        as(GUS, JournalChange::join);
+
+        assertThat(
+                        Stream.of(GUS, ADA, HANA, CHAIR)
+                                .map(id -> desk.marks().get(DeskState.markOf(id))))
+                .containsExactly(4, 4, 1, 0);
+    }
+
+    private List<String> as(UUID by, Consumer<JournalChange> act) {
+        return apply(by, null, act);
+    }
+
+    private List<String> at(Instant heldAt, Consumer<JournalChange> act) {
+        return apply(SECRETARY, heldAt, act);
+    }
+
+    /**
+     * Applies a request to a meeting with one proxy for each holder, and returns the kinds of its
+     * entries.
+     */
+    private List<String> apply(UUID by, Instant heldAt, Consumer<JournalChange> act) {
+        MeetingOfficers officers = new MeetingOfficers(CHAIR, SECRETARY, List.of());
+        Meeting meeting =
+                new Meeting(
+                        Ids.next(),
+                        Ids.next(),
+                        state,
+                        new MeetingDetails(
+                                "A meeting", form, START, START, null, null, 1, true, null),
+                        officers,
+                        List.of(),
+                        List.of(
+                                new MeetingStep(
+                                        MeetingStep.StepKind.NOTICE,
+                                        NOTICED,
+                                        CHAIR,
+                                        null,
+                                        officers)),
+                        "",
+                        null,
+                        START,
+                        0,
+                        null,
+                        1,
+                        1);
+        now = now.plusSeconds(1);
+        JournalChange change =
+                new JournalChange(new FloorState(meeting, null, desk), by, now, heldAt);
+        act.accept(change);
+        desk = desk.with(change.entries());
+        return change.entries().stream().map(entry -> entry.line().kind().name()).toList();
+    }
+
+    private static void assertRefused(String code, Runnable request) {
+        assertThatThrownBy(request::run)
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        refusal -> assertThat(refusal.problem().code()).isEqualTo(code));
+    }
+}
