@@ -4,6 +4,7 @@ import com.rechain.dao.perf.bench.result.MarkdownPage;
 import com.rechain.dao.perf.bench.suite.lifetime.FirstSecondsBenchmark;
 import com.rechain.dao.perf.bench.suite.lifetime.IdleBenchmark;
 import com.rechain.dao.perf.bench.suite.lifetime.StartupBenchmark;
+import com.rechain.dao.perf.bench.suite.meeting.MeetingBenchmark;
 import com.rechain.dao.perf.bench.suite.notification.NotificationsBenchmark;
 import com.rechain.dao.perf.bench.suite.read.ConnectionsBenchmark;
 import com.rechain.dao.perf.bench.suite.read.HealthBenchmark;
@@ -53,6 +54,7 @@ final class Benchmarks {
                     new TallyReadBenchmark(),
                     new ExportBenchmark(),
                     new StreamsBenchmark(),
+                    new MeetingBenchmark(),
                     new HitRateBenchmark(),
                     new ProxyBenchmark(),
                     new NotificationsBenchmark(),

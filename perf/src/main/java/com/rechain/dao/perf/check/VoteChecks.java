@@ -6,11 +6,14 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.meeting.Urn;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Present;
 import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.record.CertifiedResult;
+import com.rechain.dao.tally.record.MeetingRecords;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +25,7 @@ import java.util.UUID;
 
 /**
  * Counts every vote again and compares with the counters and the certified results. Of a secret
- * vote it counts only the turnout; {@code ./dao verify} does the rest.
+ * vote and of an urn it counts only the turnout; {@code ./dao verify} does the rest.
  */
 final class VoteChecks {
     private static final String BALLOTS =
@@ -51,6 +54,8 @@ final class VoteChecks {
             """;
     private static final String WITHDRAWALS =
             "SELECT proposal_id, document FROM log_record WHERE proposal_id IN %s AND kind = 'CANDIDATE_WITHDRAWN'";
+    private static final String OF_MEETINGS =
+            "SELECT proposal_id, document FROM log_record WHERE proposal_id IN %s AND kind = 'ATTENDED'";
     private static final String RESULTS =
             """
             SELECT r.proposal_id, r.outcome, r.document, r.result_hash, e.total_weight, e.voters - e.proxies, e.merkle_root
@@ -77,6 +82,7 @@ final class VoteChecks {
         List<UUID> ids = List.copyOf(boxes.keySet());
         Map<UUID, Tally> recount = new HashMap<>();
         Map<UUID, Count> turnout = new HashMap<>();
+        Map<UUID, Map<String, Count>> urns = new HashMap<>();
         boxes.forEach((id, box) -> recount.put(id, box.system().emptyTally(box.choices().size())));
         voting.eachIn(
                 BALLOTS,
@@ -90,6 +96,9 @@ final class VoteChecks {
                     Count count = new Count(weight, ballots);
                     if (box.rules().isSecret()) {
                         turnout.merge(id, count, Count::plus);
+                    } else if (row.getString(2).contains(Urn.FIELD)) {
+                        urns.computeIfAbsent(id, _ -> new HashMap<>())
+                                .merge(row.getString(2), count, Count::plus);
                     } else {
                         Objects.requireNonNull(recount.get(id))
                                 .add(box.choice(row.getString(2)), count);
@@ -101,9 +110,12 @@ final class VoteChecks {
             if (turnout.containsKey(id)) {
                 counters.equal(id, List.of(turnout.get(id)), List.copyOf(stored.values()));
             } else {
-                counters.equal(id, tally.counters(), stored);
+                Map<String, Count> expected = new HashMap<>(tally.counters());
+                expected.putAll(urns.getOrDefault(id, Map.of()));
+                counters.equal(id, expected, stored);
             }
         });
+        recount.keySet().removeAll(urns.keySet());
         results(boxes, recount, ids);
     }
 
@@ -126,6 +138,11 @@ final class VoteChecks {
         Map<UUID, Long> represented = counts(REPRESENTED, ids);
         Map<UUID, Long> proxyBallots = counts(PROXY_BALLOTS, ids);
         Map<UUID, List<Integer>> withdrawn = withdrawn(ids);
+        Map<UUID, Present> attended = new HashMap<>();
+        voting.eachIn(
+                OF_MEETINGS,
+                ids,
+                row -> attended.put(Columns.id(row, 1), MeetingRecords.present(row.getString(2))));
         Map<UUID, String> outcomes = new HashMap<>();
         voting.eachIn(
                 RESULTS,
@@ -135,7 +152,7 @@ final class VoteChecks {
                     Box box = Objects.requireNonNull(boxes.get(id));
                     results.equal(id, Sha256.hex(row.getString(3)), row.getString(4));
                     outcomes.put(id, row.getString(2));
-                    if (box.rules().isSecret()) {
+                    if (box.rules().isSecret() || !recount.containsKey(id)) {
                         return;
                     }
                     Eligibility eligible =
@@ -143,6 +160,9 @@ final class VoteChecks {
                                     .withRepresented(represented.getOrDefault(id, 0L))
                                     .withProxyBallots(proxyBallots.getOrDefault(id, 0L))
                                     .withWithdrawn(withdrawn.getOrDefault(id, List.of()));
+                    if (attended.containsKey(id)) {
+                        eligible = eligible.withAttendance(attended.get(id));
+                    }
                     Tally tally = Objects.requireNonNull(recount.get(id));
                     Decision decision =
                             box.system().decide(tally, box.choices().size(), box.rules(), eligible);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,19 @@ record VisitScript(Map<String, List<List<Line>>> steps) {
         Path file = root.resolve("perf/visits").resolve(name + ".json");
         return new VisitScript(
                 new ObjectMapper().readValue(file.toFile(), new TypeReference<>() {}));
+    }
+
+    /** The script for a release that lacks the routes below this path. */
+    VisitScript without(String path) {
+        Map<String, List<List<Line>>> kept = new LinkedHashMap<>(steps);
+        kept.replaceAll((_, waves) ->
+                waves.stream()
+                        .map(wave ->
+                                wave.stream()
+                                        .filter(line -> !line.path().startsWith(path))
+                                        .toList())
+                        .toList());
+        return new VisitScript(kept);
     }
 
     /** The waves of a step, without empty ones. */

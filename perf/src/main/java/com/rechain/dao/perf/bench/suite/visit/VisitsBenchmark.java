@@ -158,7 +158,10 @@ public final class VisitsBenchmark implements Benchmark {
             return null;
         }
         VisitedPlatform platform =
-                new VisitedPlatform(trial, started, VisitScript.read(trial.root(), "today"));
+                new VisitedPlatform(
+                        trial,
+                        started,
+                        VisitScript.read(trial.root(), "today").without("/api/v1/meetings"));
         return Measured.of(platform, platform.warmUp());
     }
 

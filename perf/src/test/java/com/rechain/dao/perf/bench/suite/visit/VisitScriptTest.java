@@ -9,6 +9,15 @@ import org.junit.jupiter.api.Test;
 
 class VisitScriptTest {
     @Test
+    void aReleaseIsNotAskedForRoutesThatItLacks() throws IOException {
+        VisitScript script = VisitScript.read(Path.of(".."), "today");
+
+        assertThat(script.without("/api/v1/spaces").routes())
+                .hasSizeBetween(1, script.routes().size() - 1)
+                .noneMatch(route -> route.contains(" /api/v1/spaces"));
+    }
+
+    @Test
     void everyStepHasRequestsAndOnlyANewTabRefreshes() throws IOException {
         VisitScript script = VisitScript.read(Path.of(".."), "today");
         Line refresh = new Line(true, "POST", BrowserRequests.REFRESH);

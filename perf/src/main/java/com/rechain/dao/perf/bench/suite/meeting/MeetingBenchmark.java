@@ -1,0 +1,82 @@
+package com.rechain.dao.perf.bench.suite.meeting;
+
+import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.launch.Parallel;
+import com.rechain.dao.perf.bench.trial.Benchmark;
+import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.SeededSessions;
+import com.rechain.dao.perf.bench.trial.Target;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.perf.seed.layout.SeedLayout;
+import com.rechain.dao.perf.seed.layout.SeedSize;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/** Measures how soon 500 phones have an opened vote, and its result. */
+public final class MeetingBenchmark implements Benchmark {
+    private static final Target OPENED =
+            Target.of("from Open to the last phone", "ms").atMost(1_000);
+    private static final Target DECIDED =
+            Target.of("from the end to the outcome on the last phone", "ms").atMost(2_000);
+    private static final Target READ = Target.of("until all have read the result's figures", "ms");
+    private static final Target MISSED = Target.of("ballots that were not counted", "").atMost(0);
+
+    private static final int PHONES = 500;
+    private static final int WARM_UPS = 2;
+
+    @Override
+    public BenchmarkDeclaration declaration() {
+        return BenchmarkDeclaration.of(
+                "meeting",
+                "500 phones behind one address follow a meeting of a private space, and vote on each motion.",
+                "",
+                "A round is one motion: the chair opens it, all vote, the chair closes it, and each phone reads the result. Two motions warm the platform up. The phones are HTTP clients on the same machine, so no time includes drawing.",
+                OPENED,
+                DECIDED,
+                READ,
+                MISSED);
+    }
+
+    @Override
+    public void measure(Trial trial) throws Exception {
+        TemporaryPlatform platform = trial.start();
+        SeedLayout layout =
+                SeededSessions.seed(
+                        platform.databases(),
+                        new SeedSize(
+                                PHONES, 10, 0, 0, 1, Instant.now().truncatedTo(ChronoUnit.DAYS)));
+        ApiClient anonymous = platform.anonymous().withAttempts(5);
+        List<String> tokens =
+                Parallel.map(
+                        IntStream.range(0, PHONES).boxed().toList(),
+                        n ->
+                                SeededSessions.refresh(
+                                                anonymous,
+                                                SeededSessions.cookie(layout.accountId(0, n)))
+                                        .text("accessToken"));
+        ApiClient owner = anonymous.as(tokens.getFirst());
+        UUID spaceId = layout.ids().space(0);
+        owner.update("PATCH", "/api/v1/spaces/" + spaceId, _ -> Map.of("visibility", "PRIVATE"))
+                .orFail();
+        BenchMeeting meeting = BenchMeeting.notice(owner, spaceId, WARM_UPS + trial.roundCount());
+        try (Phones phones = new Phones(platform.gateway(), meeting.floor(), tokens)) {
+            for (int item = 0; item < WARM_UPS; item++) {
+                trial.figures()
+                        .note("warm-up %d: %s".formatted(item + 1, meeting.vote(item, phones)));
+            }
+            trial.rounds(number -> {
+                BenchMeeting.Motion motion = meeting.vote(WARM_UPS + number - 1, phones);
+                System.out.println("    " + motion);
+                trial.figures().add(OPENED, motion.opened());
+                trial.figures().add(DECIDED, motion.decided());
+                trial.figures().add(READ, motion.read());
+                trial.figures().add(MISSED, PHONES - motion.ballots());
+            });
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package com.rechain.dao.perf.bench.suite.meeting;
+
+import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.launch.Parallel;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Members who have joined a meeting, each with its stream on a virtual thread. */
+final class Phones implements AutoCloseable {
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ApiClient anonymous;
+    private final List<String> tokens;
+    private volatile @Nullable Step expected;
+    private volatile @Nullable Exception failure;
+
+    /** Returns when all streams are open. */
+    Phones(URI gateway, String floor, List<String> tokens) {
+        this.tokens = tokens;
+        anonymous = ApiClient.of(gateway).withAttempts(5);
+        Parallel.map(
+                tokens,
+                token -> {
+                    BufferedReader stream = connect(gateway.resolve(floor + "/stream"), token);
+                    return threads.submit(() -> follow(stream, anonymous.as(token)));
+                });
+        put(floor + "/me/presence", Map.of());
+    }
+
+    /** A phase of an item's vote that every phone is to get. */
+    final class Step {
+        private final CountDownLatch waiting = new CountDownLatch(tokens.size());
+        private final AtomicLong lastMillis = new AtomicLong();
+        private final List<String> signs;
+        private final Consumer<ApiClient> reaction;
+
+        private Step(List<String> signs, Consumer<ApiClient> reaction) {
+            this.signs = signs;
+            this.reaction = reaction;
+        }
+
+        /** Waits until all phones have reacted, and returns when the last one got the event. */
+        Instant await() throws InterruptedException {
+            if (!waiting.await(1, TimeUnit.MINUTES)) {
+                throw new IllegalStateException(
+                        "%d phones did not get %s".formatted(waiting.getCount(), signs), failure);
+            }
+            return Instant.ofEpochMilli(lastMillis.get());
+        }
+
+        /** Parsing each event 500 times would take the processors from the platform. */
+        private boolean isIn(String line) {
+            int from = line.indexOf("\"vote\":{");
+            return from >= 0
+                    && signs.stream()
+                            .allMatch(line.substring(from, line.indexOf('}', from))::contains);
+        }
+
+        private void arrive(ApiClient phone) {
+            lastMillis.accumulateAndGet(System.currentTimeMillis(), Math::max);
+            reaction.accept(phone);
+            waiting.countDown();
+        }
+    }
+
+    Step expect(String itemId, String phase, Consumer<ApiClient> reaction) {
+        Step step = new Step(List.of(itemId, phase), reaction);
+        expected = step;
+        return step;
+    }
+
+    /** Sends the same request from every phone, four at a time. */
+    void put(String path, Object body) {
+        Parallel.map(tokens, token -> anonymous.as(token).put(path, body).orFail());
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+
+    private void follow(BufferedReader stream, ApiClient phone) {
+        try (stream) {
+            Step reached = null;
+            for (String line = stream.readLine(); line != null; line = stream.readLine()) {
+                Step step = expected;
+                if (step != null && step != reached && step.isIn(line)) {
+                    reached = step;
+                    step.arrive(phone);
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            failure = e;
+        }
+    }
+
+    private static BufferedReader connect(URI address, String token) {
+        try {
+            URLConnection connection = address.toURL().openConnection(Proxy.NO_PROXY);
+            connection.setRequestProperty("Accept", "text/event-stream");
+            connection.setRequestProperty("Authorization", "Bearer " + token);
+            return new BufferedReader(
+                    new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
