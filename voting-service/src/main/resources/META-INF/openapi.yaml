@@ -33,6 +33,13 @@ components:
       - $ref: "#/components/schemas/Ranking"
       - $ref: "#/components/schemas/Points"
       - $ref: "#/components/schemas/EncryptedChoice"
+      - $ref: "#/components/schemas/UrnChoice"
+    UrnChoice:
+      description: Stands for the choice of a ballot that tellers have counted without names
+      type: object
+      required: [paper]
+      properties:
+        paper: {$ref: "#/components/schemas/Sha256", description: Of the record with their totals}
     EncryptedChoice:
       description: Stands for the choice of a secret ballot, which only its voter knows
       type: object
@@ -121,6 +128,13 @@ components:
             proxyBallots:
               $ref: "#/components/schemas/WholeNumber"
               description: Ballots of proxies without own weight, who are not among the voters. Missing if there are none.
+            present:
+              description: The voters who attended in person or by proxy. Only in a meeting.
+              type: object
+              required: [voters, weight]
+              properties:
+                voters: {$ref: "#/components/schemas/WholeNumber"}
+                weight: {$ref: "#/components/schemas/WholeNumber"}
             withdrawn:
               description: The candidates who have withdrawn. Missing if there are none.
               type: array
@@ -252,9 +266,10 @@ components:
     Measure:
       description: >-
         What a bar measures: weight cast, in favour, against, for or abstaining, for or against, all that is eligible; or the
-        number of voters (TURNOUT), also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED)
+        number of voters (TURNOUT), also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED); in a meeting
+        those who attend in person or by proxy (PRESENT), or their weight (PRESENT_WEIGHT)
       type: string
-      enum: [CAST, FOR, AGAINST, FOR_ABSTAIN, FOR_AGAINST, ELIGIBLE, TURNOUT, PRESENT_OR_REPRESENTED]
+      enum: [CAST, FOR, AGAINST, FOR_ABSTAIN, FOR_AGAINST, ELIGIBLE, TURNOUT, PRESENT_OR_REPRESENTED, PRESENT, PRESENT_WEIGHT]
     Comparison:
       description: GT for more than, GE for at least
       type: string
@@ -311,6 +326,8 @@ components:
         eligibleVoters: {$ref: "#/components/schemas/WholeNumber"}
         eligibleWeight: {$ref: "#/components/schemas/WholeNumber"}
         represented: {$ref: "#/components/schemas/WholeNumber"}
+        presentVoters: {$ref: "#/components/schemas/WholeNumber"}
+        presentWeight: {$ref: "#/components/schemas/WholeNumber"}
     ScoreStep:
       description: What an option came to
       type: object

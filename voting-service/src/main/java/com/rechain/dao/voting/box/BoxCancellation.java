@@ -15,7 +15,7 @@ public final class BoxCancellation {
 
     private BoxCancellation() {}
 
-    /** Why a secret vote cannot have a result. */
+    /** Why a vote cannot have a result. */
     public enum Failure {
         /** The vote has too many voters, or too much weight. */
         TOO_LARGE,
@@ -24,7 +24,9 @@ public final class BoxCancellation {
         /** Too few of its trustees are still members when it is to open. */
         TRUSTEES_LEFT,
         /** The vote had ended when a backup without its result was restored. */
-        RESTORED
+        RESTORED,
+        /** Its sheet was not confirmed in time. */
+        PAPER_MISSING
     }
 
     /** The payload of vote.failed.v1. */

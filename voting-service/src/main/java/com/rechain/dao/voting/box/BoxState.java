@@ -9,6 +9,8 @@ public enum BoxState {
     WAITING,
     /** Ballots are accepted within the window. */
     OPEN,
+    /** The vote has ended, and waits for the sheet of its tellers. */
+    AWAITING_PAPER,
     /** Ballots are no longer accepted; they are being recounted. */
     TALLYING,
     /** The ballots of a secret vote are final; their totals are being added up and decrypted. */

@@ -37,7 +37,7 @@ public record BoxStatus(
             case CANCELED -> Phase.CANCELED;
             case HELD -> Phase.HELD;
             case CLOSED -> Phase.CLOSED;
-            case TALLYING, DECRYPTING -> Phase.TALLYING;
+            case AWAITING_PAPER, TALLYING, DECRYPTING -> Phase.TALLYING;
             case WAITING -> now.isBefore(endsAt) ? Phase.PENDING : Phase.TALLYING;
             case OPEN -> openAt(now);
         };

@@ -14,7 +14,7 @@ public final class ChoiceText {
      * {@code >} is between ranks and {@code =} within a rank; a dash is a skipped rank.
      */
     public static String of(Box box, String stored) {
-        if (box.rules().isSecret()) {
+        if (box.rules().isSecret() || Box.isInUrn(stored)) {
             return "secret";
         }
         List<String> names = box.choices();

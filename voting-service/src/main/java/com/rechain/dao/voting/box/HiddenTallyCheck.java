@@ -36,6 +36,12 @@ public class HiddenTallyCheck {
                             "Voting has closed. The %s will be shown once the totals are decrypted."
                                     .formatted(what)));
         }
+        if (row.filter(found -> found.state() == BoxState.AWAITING_PAPER).isPresent()) {
+            return Optional.of(
+                    VotingProblem.RESULT_SEALED.with(
+                            "Voting has closed. The %s will be shown once the paper ballots are entered."
+                                    .formatted(what)));
+        }
         return row.filter(BoxStatus::isUnsealed).isPresent()
                 ? Optional.empty()
                 : Optional.of(

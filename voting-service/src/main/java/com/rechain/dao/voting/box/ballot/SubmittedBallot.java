@@ -79,6 +79,23 @@ public record SubmittedBallot(
                 text);
     }
 
+    /** A row of a confirmed sheet. */
+    public static SubmittedBallot onPaper(
+            Box box, UUID voterId, String choice, Instant confirmedAt) {
+        return new SubmittedBallot(
+                box,
+                voterId,
+                choice,
+                null,
+                null,
+                confirmedAt,
+                Nonces.next(),
+                null,
+                null,
+                false,
+                null);
+    }
+
     /** The same ballot, cast with the personal link of a mail. */
     public SubmittedBallot withLink() {
         return new SubmittedBallot(

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** The SQL that adds up tallies, from the counters or from the ballots. */
+/**
+ * The SQL that adds up tallies, from the counters or from the ballots. The tally of open ballots
+ * leaves out those in an urn, which have no choice.
+ */
 public final class TallyRows {
     private static final String COUNTERS =
             """
@@ -119,10 +122,14 @@ public final class TallyRows {
             throws SQLException {
         counts.forEach(
                 connection,
-                row ->
+                row -> {
+                    String choice = row.getString(1);
+                    if (!Box.isInUrn(choice)) {
                         tally.add(
-                                choices.apply(row.getString(1)),
-                                new Count(Columns.number(row, 2), row.getLong(3))));
+                                choices.apply(choice),
+                                new Count(Columns.number(row, 2), row.getLong(3)));
+                    }
+                });
     }
 
     private static Choice ofCounter(Box box, String counter) {

@@ -70,7 +70,7 @@ public class BallotExportResource {
             summary = "All ballots of a proposal as a table, for spreadsheets",
             description =
                     "One row for each voter, sorted by their ids. The SHA-256 of the file follows it in the trailer Repr-Digest. In CSV, an"
-                            + " apostrophe is put before text that a spreadsheet would calculate.")
+                            + " apostrophe is put before text that a spreadsheet would calculate. A vote that allows paper has the column onPaper.")
     @APIResponse(
             responseCode = "200",
             description = "The file",

@@ -11,6 +11,8 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ChoiceText;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
 import com.rechain.dao.voting.box.electorate.store.RepresentedRows;
@@ -96,7 +98,13 @@ public class BallotTables {
         WeightScale scale =
                 reads.read(connection -> ElectorateRows.scale(connection, box.proposalId()));
         boolean withScale = !scale.equals(WeightScale.PLAIN);
-        table.row(columns(represented != null, withScale, withNames).toArray());
+        Instant paperFrom =
+                box.rules().allowsPaper()
+                        ? reads.read(connection -> BoxRows.status(connection, box.proposalId()))
+                                .map(BoxStatus::endsAt)
+                                .orElse(Instant.MAX)
+                        : null;
+        table.row(columns(represented != null, paperFrom != null, withScale, withNames).toArray());
         UUID last = Ids.BEFORE_ALL;
         List<Ballot> page;
         do {
@@ -113,6 +121,9 @@ public class BallotTables {
                 if (represented != null) {
                     cells.add(represented.getOrDefault(ballot.voterId(), 0L));
                 }
+                if (paperFrom != null) {
+                    cells.add(ballot.castAt().isBefore(paperFrom) ? "no" : "yes");
+                }
                 if (withScale) {
                     Collections.addAll(cells, scale.unit(), scale.decimals());
                 }
@@ -126,10 +137,13 @@ public class BallotTables {
     }
 
     private static List<String> columns(
-            boolean withRepresented, boolean withScale, boolean withNames) {
+            boolean withRepresented, boolean withPaper, boolean withScale, boolean withNames) {
         List<String> columns = new ArrayList<>(COLUMNS);
         if (withRepresented) {
             columns.add("represented");
+        }
+        if (withPaper) {
+            columns.add("onPaper");
         }
         if (withScale) {
             Collections.addAll(columns, "unit", "decimals");

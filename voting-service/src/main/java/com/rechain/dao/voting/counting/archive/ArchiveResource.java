@@ -1,8 +1,6 @@
 package com.rechain.dao.voting.counting.archive;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
-import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -31,12 +29,9 @@ import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -53,7 +48,6 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "votes")
 @RunOnVirtualThread
 public class ArchiveResource {
-    private static final String ZIP = "application/zip";
 
     private final BoxAccess boxes;
     private final PrimaryFirstReads reads;
@@ -96,7 +90,7 @@ public class ArchiveResource {
             description = "The archive",
             content =
                     @Content(
-                            mediaType = ZIP,
+                            mediaType = ArchiveResponses.ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
     @Problems("not-found: no such proposal, or you may not see it")
     @Problems("result-not-ready, with endsAt")
@@ -147,7 +141,7 @@ public class ArchiveResource {
             description = "The archive",
             content =
                     @Content(
-                            mediaType = ZIP,
+                            mediaType = ArchiveResponses.ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
     @Problems("not-found: no such proposal, or you may not see it")
     @Problems("state-conflict: the vote does not wait for trustees")
@@ -191,24 +185,12 @@ public class ArchiveResource {
     private Response download(VoteArchives.Subject subject, @Nullable Long since) {
         return archives.prepare(subject, since == null ? 0 : since)
                 .map(this::download)
-                .orElseGet(ArchiveResource::notLoggedYet);
+                .orElseGet(ArchiveResponses::notLoggedYet);
     }
 
     private Response download(VoteArchives.Content content) {
         UUID proposalId = content.box().proposalId();
-        DownloadName name =
-                new DownloadName("archive", proposalId.toString(), titles.of(proposalId));
-        return Response.ok((StreamingOutput) output -> archives.write(content, output))
-                .type(ZIP)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                .header(HttpHeaders.CONTENT_DISPOSITION, name.disposition("zip"))
-                .build();
-    }
-
-    private static Response notLoggedYet() {
-        return ProblemResponses.of(
-                PlatformProblem.UNAVAILABLE
-                        .with("The result is not in the public log yet. Try again in a second.")
-                        .retryAfter(Duration.ofSeconds(1)));
+        return ArchiveResponses.download(
+                proposalId, titles.of(proposalId), output -> archives.write(content, output));
     }
 }

@@ -25,6 +25,7 @@ import java.io.OutputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -55,19 +56,16 @@ public class VoteArchives {
         this.proposals = proposals;
     }
 
+    /** The facts of an archive that are known before its first byte is sent. */
+    public record Content(Box box, String vote, String result, Anchor anchor) {}
+
     /**
-     * The facts of an archive that are known before its first byte is sent.
+     * The checkpoint that an archive's proofs lead to.
      *
      * @param since the size of a checkpoint that the caller has seen, or 0
      * @param fresh an instant at which the database had all that the checkpoint covers
      */
-    public record Content(
-            Box box,
-            String vote,
-            String result,
-            SignedCheckpoint checkpoint,
-            long since,
-            long fresh) {}
+    public record Anchor(SignedCheckpoint checkpoint, long since, long fresh) {}
 
     /**
      * The outcome that an archive proves.
@@ -82,37 +80,56 @@ public class VoteArchives {
 
     /** Waits a moment for a new result to get its position in the log; empty if it does not. */
     public Optional<Content> prepare(Subject result, long since) {
-        Optional<Content> content = prepareNow(result, since);
-        for (int attempt = 1; attempt < ATTEMPTS && content.isEmpty(); attempt++) {
-            LockSupport.parkNanos(PAUSE.toNanos());
-            content = prepareNow(result, since);
-        }
-        return content;
+        return anchor(Map.of(result.proposalId(), result.last()), since)
+                .map(anchor -> content(result, anchor));
     }
 
     public void write(Content content, OutputStream output) throws IOException {
-        new ArchiveWriter(content, reads, log, output).write();
+        new ArchiveWriter(content, zip(content.box().proposalId(), content.anchor(), output))
+                .write();
     }
 
-    private Optional<Content> prepareNow(Subject result, long since) {
-        UUID proposalId = result.proposalId();
+    Content content(Subject result, Anchor anchor) {
+        return new Content(result.box(), vote(result), result.document(), anchor);
+    }
+
+    ArchiveZip zip(UUID id, Anchor anchor, OutputStream output) {
+        return new ArchiveZip(id, anchor, reads, log, output);
+    }
+
+    /**
+     * Waits a moment for a checkpoint that covers one record of each of these votes or meetings.
+     */
+    Optional<Anchor> anchor(Map<UUID, VoteRecord.Kind> last, long since) {
+        Optional<Anchor> anchor = anchorNow(last, since);
+        for (int attempt = 1; attempt < ATTEMPTS && anchor.isEmpty(); attempt++) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            anchor = anchorNow(last, since);
+        }
+        return anchor;
+    }
+
+    private Optional<Anchor> anchorNow(Map<UUID, VoteRecord.Kind> last, long since) {
         LogHead head = log.head();
         long needed =
-                newest.read(0, connection -> sizeWith(connection, proposalId, result.last()))
-                        .value();
+                last.entrySet().stream()
+                        .mapToLong(one ->
+                                newest.read(
+                                                0,
+                                                connection ->
+                                                        sizeWith(
+                                                                connection,
+                                                                one.getKey(),
+                                                                one.getValue()))
+                                        .value())
+                        .max()
+                        .orElse(0);
         // The cosigned checkpoint proves more, if it is late enough.
         return Optional.ofNullable(head.witnessed())
                 .filter(cosigned -> cosigned.size() >= Math.max(since, needed))
                 .or(head::newest)
                 .filter(signed -> signed.size() >= needed)
-                .map(signed ->
-                        new Content(
-                                result.box(),
-                                vote(result),
-                                result.document(),
-                                signed,
-                                since,
-                                time.latest()));
+                .map(signed -> new Anchor(signed, since, time.latest()));
     }
 
     /** The size from which on the log has a record; 0 for one from before the log. */
@@ -138,6 +155,9 @@ public class VoteArchives {
 
     /** The oldest format whose verifiers come to the same result. */
     private int format(Subject result) {
+        if (result.box().meeting() != null || result.box().rules().chairEnds()) {
+            return ArchiveFile.MEETING_FORMAT;
+        }
         if (newest.read(0, connection -> hasIneligible(connection, result.box())).value()) {
             return ArchiveFile.INELIGIBLE_FORMAT;
         }

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.counting.closing;
 
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.paper.SheetRows;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -14,9 +15,11 @@ import java.util.function.BooleanSupplier;
 public class ClosingScheduler {
     private final VoteCloser closer;
     private final BooleanSupplier isDue;
+    private final BooleanSupplier isOverdue;
 
     ClosingScheduler(VoteCloser closer, ClosingConfig config, DueWork work) {
         isDue = work.watch("closing", now -> List.of(BoxRows.anyEnded(now.minus(config.grace()))));
+        isOverdue = work.watch("sheets", now -> List.of(SheetRows.overdue(now)));
         this.closer = closer;
     }
 
@@ -28,6 +31,9 @@ public class ClosingScheduler {
     void closeDue() {
         if (isDue.getAsBoolean()) {
             closer.closeDue();
+        }
+        if (isOverdue.getAsBoolean()) {
+            closer.cancelOverdue();
         }
     }
 }

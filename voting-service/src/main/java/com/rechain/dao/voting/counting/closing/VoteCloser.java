@@ -2,12 +2,16 @@ package com.rechain.dao.voting.counting.closing;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.tally.meeting.Journal;
 import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.ballot.TallyRows;
+import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
 import io.micrometer.core.instrument.Counter;
@@ -16,10 +20,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 /**
@@ -27,13 +34,16 @@ import org.jboss.logging.Logger;
  * once. First the box is locked, so that no more ballots get in, and marked as TALLYING. Then all
  * ballots are counted again. If the recount agrees with the counters, the result is certified. If
  * not, the box is held, an alarm is raised, and nothing is published. A secret vote is not
- * certified here, but passed on to be decrypted.
+ * certified here, but passed on to be decrypted. Between the two steps, a vote of a meeting may
+ * wait for paper.
  */
 @ApplicationScoped
 public class VoteCloser {
     private static final Logger LOG = Logger.getLogger(VoteCloser.class);
 
     private final Primary primary;
+    private final Boxes boxes;
+    private final MeetingClosing meetings;
     private final ResultPublisher results;
     private final ClosingConfig config;
     private final Clock clock;
@@ -42,11 +52,15 @@ public class VoteCloser {
 
     VoteCloser(
             Primary primary,
+            Boxes boxes,
+            MeetingClosing meetings,
             ResultPublisher results,
             ClosingConfig config,
             Clock clock,
             MeterRegistry metrics) {
         this.primary = primary;
+        this.boxes = boxes;
+        this.meetings = meetings;
         this.results = results;
         this.config = config;
         this.clock = clock;
@@ -61,19 +75,48 @@ public class VoteCloser {
         Instant endedBy = clock.instant().minus(config.grace());
         each(
                 due(BoxState.OPEN, endedBy),
-                (connection, proposalId) -> lock(connection, proposalId, endedBy));
+                proposalId -> end(boxes.find(proposalId).orElseThrow(), endedBy));
         each(due(BoxState.TALLYING, endedBy), this::certify);
     }
 
-    /** One step of closing a vote, in its own transaction; returns whether it was done. */
-    private interface Closing {
-        boolean step(Connection connection, UUID proposalId) throws SQLException;
+    /**
+     * Closes one vote without the grace, if it has ended. The caller has waited for the ballots in
+     * time. A secret vote keeps the grace, because its ballots may still be checked. After a
+     * failure the scheduler tries again.
+     */
+    public void closeNow(UUID proposalId) {
+        each(
+                List.of(proposalId),
+                id -> {
+                    Box box = boxes.find(id).orElseThrow();
+                    end(
+                            box,
+                            clock.instant()
+                                    .minus(
+                                            box.rules().isSecret()
+                                                    ? config.grace()
+                                                    : Duration.ZERO));
+                    certify(id);
+                });
     }
 
-    private void each(List<UUID> proposalIds, Closing closing) {
+    /** Counts a vote whose ballots are final. After a failure the scheduler tries again. */
+    public void countNow(UUID proposalId) {
+        each(List.of(proposalId), this::certify);
+    }
+
+    /** Cancels the votes that have waited too long for their sheets. */
+    public void cancelOverdue() {
+        each(
+                primary.call(SheetRows.overdue(clock.instant())::ids),
+                proposalId ->
+                        primary.transact(connection -> meetings.giveUp(connection, proposalId)));
+    }
+
+    private static void each(List<UUID> proposalIds, Consumer<UUID> step) {
         for (UUID proposalId : proposalIds) {
             try {
-                primary.transact(connection -> closing.step(connection, proposalId));
+                step.accept(proposalId);
             } catch (RuntimeException e) {
                 LOG.errorf(e, "Failed to close the vote on proposal %s; will retry", proposalId);
             }
@@ -85,14 +128,31 @@ public class VoteCloser {
                 connection -> BoxRows.ended(connection, state, endedBy, config.batch()));
     }
 
-    /** Waits for the ballots that are being written; after it, no ballot can be stored. */
-    private boolean lock(Connection connection, UUID proposalId, Instant endedBy)
+    private void end(Box box, Instant endedBy) {
+        Optional<Journal> journal = meetings.journal(box);
+        primary.transact(connection -> {
+            Optional<BoxStatus> ended = lock(connection, box.proposalId(), endedBy);
+            if (ended.isEmpty()) {
+                return false;
+            }
+            return journal.isPresent()
+                    ? meetings.end(connection, box, ended.get(), journal.get())
+                    : BoxRows.move(connection, box.proposalId(), BoxState.OPEN, BoxState.TALLYING);
+        });
+    }
+
+    /** Waits for the ballots that are being written; empty unless the box is open and has ended. */
+    private Optional<BoxStatus> lock(Connection connection, UUID proposalId, Instant endedBy)
             throws SQLException {
-        return !SecretElectionRows.isChecking(connection, proposalId, clock.instant())
-                && BoxRows.lock(connection, proposalId)
-                        .filter(row -> !row.endsAt().isAfter(endedBy))
-                        .isPresent()
-                && BoxRows.move(connection, proposalId, BoxState.OPEN, BoxState.TALLYING);
+        return SecretElectionRows.isChecking(connection, proposalId, clock.instant())
+                ? Optional.empty()
+                : BoxRows.lock(connection, proposalId)
+                        .filter(row ->
+                                row.state() == BoxState.OPEN && !row.endsAt().isAfter(endedBy));
+    }
+
+    private void certify(UUID proposalId) {
+        primary.transact(connection -> certify(connection, proposalId));
     }
 
     private boolean certify(Connection connection, UUID proposalId) throws SQLException {
@@ -109,16 +169,29 @@ public class VoteCloser {
         UUID proposalId = row.proposalId();
         Box box = BoxRows.find(connection, proposalId).orElseThrow();
         Tally recount = TallyRows.recount(connection, box);
-        if (!recount.counters().equals(TallyRows.running(connection, box).counters())) {
+        UrnCount count = UrnCount.find(connection, box);
+        if (!count.fits()
+                || !recount.counters().equals(TallyRows.running(connection, box).counters())) {
             return hold(connection, proposalId);
         }
         return box.rules().isSecret()
-                ? BoxRows.move(connection, proposalId, BoxState.TALLYING, BoxState.DECRYPTING)
+                ? passOn(connection, box)
                 : results.publish(
                         connection,
                         box,
                         row,
-                        eligible -> Ruling.counted(box.decide(recount, eligible)));
+                        eligible -> Ruling.counted(count.decide(recount, eligible)));
+    }
+
+    private boolean passOn(Connection connection, Box box) throws SQLException {
+        boolean moved =
+                BoxRows.move(connection, box.proposalId(), BoxState.TALLYING, BoxState.DECRYPTING);
+        if (box.rules().chairEnds()) {
+            // The election is due at the published end, which may be hours ahead.
+            SecretElectionRows.wake(
+                    connection, box.proposalId(), clock.instant().truncatedTo(ChronoUnit.MICROS));
+        }
+        return moved;
     }
 
     private boolean hold(Connection connection, UUID proposalId) throws SQLException {

@@ -36,13 +36,16 @@ public sealed interface Step
      * How many voted, and how many could have voted.
      *
      * @param represented how many more were represented; null unless the quorum counts them
+     * @param presentVoters how many attended, in person or by proxy; null outside meetings
      */
     record Turnout(
             String ballots,
             String weight,
             String eligibleVoters,
             String eligibleWeight,
-            @Nullable String represented)
+            @Nullable String represented,
+            @Nullable String presentVoters,
+            @Nullable String presentWeight)
             implements Step {
         static Turnout of(JsonNode result) {
             return new Turnout(
@@ -50,7 +53,9 @@ public sealed interface Step
                     result.at("/cast/weight").asText(),
                     result.at("/eligible/voters").asText(),
                     result.at("/eligible/weight").asText(),
-                    result.at("/eligible/represented").textValue());
+                    result.at("/eligible/represented").textValue(),
+                    result.at("/eligible/present/voters").textValue(),
+                    result.at("/eligible/present/weight").textValue());
         }
 
         @Override
@@ -63,6 +68,11 @@ public sealed interface Step
             String cast =
                     "%s ballots with a weight of %s were cast; %s voters with a weight of %s could have."
                             .formatted(ballots, weight, eligibleVoters, eligibleWeight);
+            if (presentVoters != null) {
+                cast +=
+                        " %s with a weight of %s were present or represented."
+                                .formatted(presentVoters, presentWeight);
+            }
             return represented == null
                     ? cast
                     : cast

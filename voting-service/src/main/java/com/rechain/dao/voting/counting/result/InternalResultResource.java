@@ -8,6 +8,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import com.rechain.dao.voting.box.paper.ConfirmedSheet;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -55,7 +56,8 @@ public class InternalResultResource {
         Box box = BoxRows.find(connection, proposalId).orElseThrow();
         return Optional.of(
                 new ScaledResult(
-                        ResultView.of(result, box.rules(), false),
+                        ResultView.of(
+                                result, box.rules(), false, ConfirmedSheet.count(connection, box)),
                         weights,
                         box.scoreScale(weights)));
     }

@@ -114,7 +114,7 @@ public class ResultResource {
             operationId = "exportResult",
             summary = "The certified result as a table, for spreadsheets",
             description =
-                    "One row for each option. The SHA-256 of the file follows it in the trailer Repr-Digest.")
+                    "One row for each option. A vote of a meeting also has its attendance. The SHA-256 of the file follows it in the trailer Repr-Digest.")
     @APIResponse(
             responseCode = "200",
             description = "The file",

@@ -8,6 +8,8 @@ import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.paper.ConfirmedSheet;
+import com.rechain.dao.voting.box.paper.PaperCount;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -78,11 +80,20 @@ public class ResultService {
         Optional<Box> box = boxes.find(key.proposalId());
         return new Versioned<>(
                 row.version(),
-                row.value().flatMap(result -> box.map(found -> response(result, found, key))));
+                row.value()
+                        .flatMap(result ->
+                                box.map(found -> response(result, found, key, row.version()))));
     }
 
-    private PreparedResponse response(StoredResult result, Box box, ResultKey key) {
+    private PreparedResponse response(StoredResult result, Box box, ResultKey key, long fresh) {
+        PaperCount paper =
+                box.rules().allowsPaper()
+                        ? reads.read(fresh, connection -> ConfirmedSheet.find(connection, box))
+                                .value()
+                                .map(ConfirmedSheet::view)
+                                .orElse(null)
+                        : null;
         return answers.forEveryone(
-                box.spaceId(), ResultView.of(result, box.rules(), key.explain()));
+                box.spaceId(), ResultView.of(result, box.rules(), key.explain(), paper));
     }
 }

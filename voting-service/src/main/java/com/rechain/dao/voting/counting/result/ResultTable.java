@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +29,11 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
         JsonNode document = StrictJson.parse(result.document()).orElseThrow();
         Set<Integer> winners = new HashSet<>();
         document.path("winners").forEach(winner -> winners.add(winner.intValue()));
-        table.row(
+        JsonNode present = document.at("/eligible/present");
+        boolean inMeeting = present.isObject();
+        row(
+                table,
+                inMeeting ? List.of("presentVoters", "presentWeight") : List.of(),
                 "option",
                 "label",
                 "score",
@@ -46,7 +53,13 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
         WeightScale ofScores = box.scoreScale(scale);
         for (JsonNode score : document.path("scores")) {
             int option = score.path("choice").intValue();
-            table.row(
+            row(
+                    table,
+                    inMeeting
+                            ? List.of(
+                                    whole(present, "/voters"),
+                                    scale.amount(whole(present, "/weight")))
+                            : List.of(),
                     option,
                     score.path("label").asText(),
                     document.has("sealed")
@@ -66,6 +79,12 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
                     title,
                     scale.unit());
         }
+    }
+
+    /** Only votes of meetings end with the attendance, so that the checksums of all others stay. */
+    private static void row(TableWriter table, List<Object> attendance, @Nullable Object... cells)
+            throws IOException {
+        table.row(Stream.concat(Arrays.stream(cells), attendance.stream()).toArray());
     }
 
     private static String exact(String fraction, WeightScale scale) {

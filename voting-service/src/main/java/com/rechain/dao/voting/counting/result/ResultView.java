@@ -7,6 +7,7 @@ import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.outcome.DecidedBy;
 import com.rechain.dao.tally.outcome.EmptySeats;
 import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.voting.box.paper.PaperCount;
 import com.rechain.dao.voting.counting.explanation.Explanation;
 import com.rechain.dao.voting.counting.explanation.Step;
 import java.time.Instant;
@@ -33,9 +34,11 @@ public record ResultView(
         Instant certifiedAt,
         @Schema(description = "With explain=true: a sentence for each step of the arithmetic")
                 @Nullable List<String> explanation,
-        @Schema(ref = "Steps") @Nullable List<Step> steps) {
+        @Schema(ref = "Steps") @Nullable List<Step> steps,
+        @Schema(description = "Only if tellers have entered ballots") @Nullable PaperCount paper) {
 
-    static ResultView of(StoredResult row, Rules rules, boolean explain) {
+    static ResultView of(
+            StoredResult row, Rules rules, boolean explain, @Nullable PaperCount paper) {
         JsonNode document = StrictJson.parse(row.document()).orElseThrow();
         List<Step> steps = explain ? Explanation.of(document) : null;
         List<EmptySeats> empty = EmptySeats.of(rules, document);
@@ -48,6 +51,7 @@ public record ResultView(
                 row.resultHash(),
                 row.certifiedAt(),
                 steps == null ? null : steps.stream().map(Step::text).toList(),
-                steps);
+                steps,
+                paper);
     }
 }

@@ -3,13 +3,16 @@ package com.rechain.dao.voting.counting.result;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.meeting.Urn;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.paper.UrnCount;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.io.Writer;
@@ -53,10 +56,15 @@ class VoteFiles {
         JsonNode result = StrictJson.parse(stored.document()).orElseThrow();
         ArrayNode choices = JsonNodeFactory.instance.arrayNode();
         box.choices().forEach(choices::add);
+        UrnCount count = reads.read(fresh, connection -> UrnCount.find(connection, box)).value();
         out.write(
-                "{\"choices\":%s,\n\"rules\":%s,\n\"eligible\":%s,\n\"ballots\":["
-                        .formatted(choices, box.rules().canonical(), result.path("eligible")));
-        Count written = writeBallots(box.proposalId(), fresh, out);
+                "{\"choices\":%s,\n\"rules\":%s,\n\"eligible\":%s,\n%s\"ballots\":["
+                        .formatted(
+                                choices,
+                                box.rules().canonical(),
+                                result.path("eligible"),
+                                urn(count)));
+        Count written = writeBallots(box.proposalId(), fresh, out).plus(count.inUrn());
         Count cast =
                 new Count(
                         new BigInteger(result.at("/cast/weight").asText()),
@@ -69,6 +77,19 @@ class VoteFiles {
         out.write("\n]}\n");
     }
 
+    private static String urn(UrnCount count) {
+        Urn urn = count.urn();
+        if (urn == null) {
+            return "";
+        }
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        urn.totals().stream().map(BigInteger::toString).forEach(json.putArray("totals")::add);
+        json.put("blank", urn.blank().toString())
+                .put("weight", count.inUrn().weight().toString())
+                .put("ballots", Long.toString(count.inUrn().ballots()));
+        return "\"urn\":" + json + ",\n";
+    }
+
     private Count writeBallots(UUID proposalId, long fresh, Writer out) throws IOException {
         Count written = Count.ZERO;
         String separator = "\n";
@@ -76,6 +97,9 @@ class VoteFiles {
         while (!page.isEmpty()) {
             Map<String, Integer> equal = new TreeMap<>();
             for (Ballot ballot : page) {
+                if (Box.isInUrn(ballot.choice())) {
+                    continue;
+                }
                 String fields = ballot.choice() + ",\"weight\":\"" + ballot.weight() + '"';
                 equal.merge(fields, 1, Integer::sum);
                 written = written.plus(Count.ofOne(ballot.weight()));

@@ -8,6 +8,7 @@ import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.TallyRows;
+import com.rechain.dao.voting.box.paper.UrnCount;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -49,7 +50,10 @@ public final class CounterBatch {
     public TallyView tally(
             Box box, BoxStatus status, Eligible eligible, Instant asOf, Instant now) {
         return TallyView.of(
-                box, new TallySnapshot(status, running(box), eligible, null), asOf, now);
+                box,
+                new TallySnapshot(status, running(box), eligible, null, UrnCount.withoutUrn(box)),
+                asOf,
+                now);
     }
 
     Tally running(Box box) {

@@ -9,6 +9,7 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.TallyRows;
 import com.rechain.dao.voting.box.electorate.store.EligibleRows;
+import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.secret.election.SecretElection;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
 import java.math.BigInteger;
@@ -25,16 +26,25 @@ import org.jspecify.annotations.Nullable;
  * @param totals the totals of a secret vote, once they are decrypted
  */
 record TallySnapshot(
-        BoxStatus row, Tally tally, Eligibility eligible, @Nullable List<BigInteger> totals) {
+        BoxStatus row,
+        Tally tally,
+        Eligibility eligible,
+        @Nullable List<BigInteger> totals,
+        UrnCount count) {
 
     Decision decide(Box box) {
         if (!box.rules().isSecret()) {
-            return box.decide(tally, eligible);
+            return count.decide(tally, eligible);
         }
         int answers = (int) SecretLimits.answers(box.rules(), box.choices().size());
-        return box.decideSecret(
+        // A result that stays encrypted shows no totals, also none of its urn.
+        UrnCount shown =
+                totals == null && !count.encrypted(tally).isZero()
+                        ? UrnCount.withoutUrn(box)
+                        : count;
+        return shown.decideSecret(
                 totals == null ? Collections.nCopies(answers, BigInteger.ZERO) : totals,
-                tally.total(),
+                shown.encrypted(tally),
                 eligible);
     }
 
@@ -57,6 +67,7 @@ record TallySnapshot(
                         ? SecretElectionRows.find(connection, box.proposalId())
                                 .map(SecretElection::totals)
                                 .orElse(null)
-                        : null);
+                        : null,
+                row.isUnsealed() ? UrnCount.find(connection, box) : UrnCount.withoutUrn(box));
     }
 }

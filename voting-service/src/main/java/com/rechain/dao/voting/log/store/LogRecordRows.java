@@ -25,8 +25,11 @@ public final class LogRecordRows {
 
     private LogRecordRows() {}
 
-    /** Stores a record and queues it for the log, in the transaction of the step that it tells. */
-    public static void append(Connection connection, VoteRecord record) throws SQLException {
+    /**
+     * Stores a record and queues it for the log, in the transaction of the step that it tells.
+     * Returns its hash.
+     */
+    public static String append(Connection connection, VoteRecord record) throws SQLException {
         byte[] salt = new byte[16];
         RANDOM.nextBytes(salt);
         String document = record.canonical(HexFormat.of().formatHex(salt));
@@ -35,6 +38,7 @@ public final class LogRecordRows {
                 .with(record.proposalId(), HexFormat.of().parseHex(hash), record.kind(), document)
                 .update(connection);
         LogQueueRows.add(connection, List.of(new LogEntry(record.proposalId(), hash)));
+        return hash;
     }
 
     /**

@@ -34,7 +34,7 @@ class CastBallots implements PersonalData {
     private static final String VOTES =
             """
             SELECT box.proposal_id, box.space_id, box.choices, box.rules, box.rules_hash, box.starts_at,
-                COALESCE(box.scheduled_ends_at, box.ends_at), box.published_at, box.labels,
+                COALESCE(box.scheduled_ends_at, box.ends_at), box.published_at, box.labels, box.meeting,
                 box.title, box.state, box.outcome, box.ends_at, electorate.weight_decimals, electorate.weight_unit,
                 ballot.cast_at AS first_cast_at, ballot.weight AS present_weight,
                 revision.revision, revision.choice, revision.weight, revision.reason, revision.cast_at, revision.receipt

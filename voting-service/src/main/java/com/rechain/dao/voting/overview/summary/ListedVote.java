@@ -44,7 +44,7 @@ record ListedVote(Box box, BoxStatus status, Eligible eligible) {
             case WAITING -> status.startsAt();
             case OPEN -> now.isBefore(status.startsAt()) ? status.startsAt() : status.endsAt();
             case TALLYING, HELD -> now;
-            case DECRYPTING, CLOSED, CANCELED -> Instant.MAX;
+            case AWAITING_PAPER, DECRYPTING, CLOSED, CANCELED -> Instant.MAX;
         };
     }
 

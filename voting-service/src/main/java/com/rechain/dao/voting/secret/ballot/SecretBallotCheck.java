@@ -1,6 +1,8 @@
 package com.rechain.dao.voting.secret.ballot;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.rules.SecretLimits;
@@ -20,6 +22,7 @@ import io.quarkus.runtime.Startup;
 import io.quarkus.virtual.threads.VirtualThreads;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -80,10 +83,13 @@ public class SecretBallotCheck {
     }
 
     private CompletableFuture<CheckOutcome> begin(SubmittedBallot cast, String text) {
+        MeetingPart part = cast.box().meeting();
+        // In a hall, all vote at once, and the chair may close at any moment.
         boolean isLastChance =
-                !cast.receivedAt()
-                        .plus(CheckerPace.LAST_MINUTE)
-                        .isBefore(cast.box().scheduledEnd());
+                (part != null && part.form() != MeetingForm.POSTAL)
+                        || !cast.receivedAt()
+                                .plus(CheckerPace.LAST_MINUTE)
+                                .isBefore(cast.box().scheduledEnd());
         int answers = (int) SecretLimits.answers(cast.box().rules(), cast.box().choices().size());
         CompletableFuture<CheckOutcome> outcome =
                 falseProofs.admits(cast.voterId())
@@ -122,12 +128,14 @@ public class SecretBallotCheck {
         }
         Election election = credentials.election(proposalId).orElseThrow();
         Duration untilEnd = Duration.between(cast.receivedAt(), status.endsAt());
+        // A chair may bring the end forward while the ballot waits.
+        Instant earliestEnd = cast.box().rules().chairEnds() ? cast.receivedAt() : status.endsAt();
         return credentials
                 .publicOf(cast.box(), cast.voterId())
                 .map(own ->
                         last.whileChecking(
                                 proposalId,
-                                status.endsAt(),
+                                earliestEnd,
                                 () ->
                                         pool.run(
                                                 untilEnd,

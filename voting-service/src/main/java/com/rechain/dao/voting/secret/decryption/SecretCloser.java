@@ -105,7 +105,7 @@ public class SecretCloser {
                 case CANCELED ->
                         primary.call(
                                 connection -> SecretElectionRows.end(connection, proposalId, null));
-                case CLOSED, HELD -> {}
+                case AWAITING_PAPER, CLOSED, HELD -> {}
             }
         } catch (RuntimeException e) {
             failures.increment();

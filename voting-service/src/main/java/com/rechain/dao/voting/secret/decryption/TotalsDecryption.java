@@ -2,6 +2,7 @@ package com.rechain.dao.voting.secret.decryption;
 
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.secret.Election;
@@ -9,11 +10,11 @@ import com.rechain.dao.tally.secret.EncryptedTally;
 import com.rechain.dao.tally.secret.group.DiscreteLog;
 import com.rechain.dao.tally.secret.trustee.PartialDecryption;
 import com.rechain.dao.tally.secret.trustee.Trustees;
-import com.rechain.dao.tally.system.SealedDecision;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.TallyRows;
 import com.rechain.dao.voting.box.electorate.store.EligibleRows;
+import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.secret.election.KeySeal;
 import com.rechain.dao.voting.secret.election.PublicDataFile;
@@ -24,8 +25,6 @@ import com.rechain.dao.voting.secret.trustee.TrusteeRows;
 import com.rechain.dao.voting.secret.trustee.TrusteesNeeded;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,12 @@ class TotalsDecryption {
     /** Returns false while trustees are missing. */
     boolean decrypt(Box box, BoxStatus status, SecretElection stored) {
         UUID proposalId = box.proposalId();
-        Optional<Ruling> undecrypted = primary.call(connection -> sealed(connection, box));
+        UrnCount count = primary.call(connection -> UrnCount.find(connection, box));
+        Count encrypted =
+                count.encrypted(primary.call(connection -> TallyRows.running(connection, box)));
+        Optional<Ruling> undecrypted =
+                count.withoutDecrypting(
+                        encrypted, primary.call(connection -> EligibleRows.find(connection, box)));
         String added =
                 stored.tally() == null ? addUp(box, stored, undecrypted.isEmpty()) : stored.tally();
         if (undecrypted.isPresent()) {
@@ -74,11 +78,7 @@ class TotalsDecryption {
             return false;
         }
         Election election = Election.parse(stored.election());
-        EncryptedTally tally =
-                EncryptedTally.parse(
-                        election,
-                        added,
-                        primary.call(connection -> TallyRows.running(connection, box)).total());
+        EncryptedTally tally = EncryptedTally.parse(election, added, encrypted);
         // Without keys, another instance has just finished.
         primary.call(connection -> SecretElectionRows.sealedKeys(connection, proposalId))
                 .ifPresent(sealed -> {
@@ -86,17 +86,9 @@ class TotalsDecryption {
                             PartialDecryption.make(
                                     election, tally, seal.open(proposalId, sealed).serverKey());
                     parts.put(SecretElection.SERVER, own);
-                    publish(box, status, tally, totals(election, trustees, tally, parts), own);
+                    publish(count, status, tally, totals(election, trustees, tally, parts), own);
                 });
         return true;
-    }
-
-    private static Optional<Ruling> sealed(Connection connection, Box box) throws SQLException {
-        return SealedDecision.of(
-                box.rules(),
-                box.choices().size(),
-                TallyRows.running(connection, box).total(),
-                EligibleRows.find(connection, box));
     }
 
     private String addUp(Box box, SecretElection stored, boolean needsTrustees) {
@@ -143,7 +135,12 @@ class TotalsDecryption {
     }
 
     private void publish(
-            Box box, BoxStatus status, EncryptedTally tally, List<BigInteger> totals, String own) {
+            UrnCount count,
+            BoxStatus status,
+            EncryptedTally tally,
+            List<BigInteger> totals,
+            String own) {
+        Box box = count.box();
         primary.transact(connection -> {
             boolean published =
                     results.publish(
@@ -152,7 +149,7 @@ class TotalsDecryption {
                             status,
                             eligible ->
                                     Ruling.counted(
-                                            box.decideSecret(totals, tally.cast(), eligible)));
+                                            count.decideSecret(totals, tally.cast(), eligible)));
             if (published) {
                 SecretElectionRows.addDecryption(
                         connection, box.proposalId(), SecretElection.SERVER, own);

@@ -40,6 +40,8 @@ public final class SecretElectionRows {
             "UPDATE secret_election SET due_at = ? WHERE proposal_id = ? AND due_at = ?";
     private static final String WAKE =
             "UPDATE secret_election SET due_at = ? WHERE proposal_id = ? AND due_at IS NOT NULL";
+    private static final String PROLONG =
+            "UPDATE secret_election SET open_within_days = open_within_days + ? WHERE proposal_id = ?";
     private static final String TALLY =
             "UPDATE secret_election SET tally = ? WHERE proposal_id = ? AND tally IS NULL";
     private static final String END =
@@ -127,6 +129,12 @@ public final class SecretElectionRows {
     public static int wake(Connection connection, UUID proposalId, Instant now)
             throws SQLException {
         return Sql.of(WAKE).with(now, proposalId).update(connection);
+    }
+
+    /** Gives the trustees more days, because the vote has waited so long for its sheet. */
+    public static void prolong(Connection connection, UUID proposalId, long days)
+            throws SQLException {
+        Sql.of(PROLONG).with(days, proposalId).update(connection);
     }
 
     /** Returns false if the tally is stored already. */

@@ -31,7 +31,7 @@ public final class InviteeRows {
             """
             SELECT invitee.invitation_id, invitee.invitee_id
             FROM box JOIN electorate_invitee invitee ON invitee.proposal_id = box.proposal_id
-            WHERE box.proposal_id = ? AND box.state = 'OPEN' AND box.ends_at > ? AND invitee.voter_id IS NULL\
+            WHERE box.proposal_id = ? AND (box.state = 'AWAITING_PAPER' OR (box.state = 'OPEN' AND box.ends_at > ?)) AND invitee.voter_id IS NULL\
             """;
     private static final String UNCLAIMED_PAGE =
             """
@@ -41,6 +41,9 @@ public final class InviteeRows {
                 AND invitee.voter_id IS NULL AND invitee.invitee_id > ?
             GROUP BY invitee.invitee_id ORDER BY invitee.invitee_id LIMIT ?\
             """;
+    // An admission after the close would contradict the logged attendance.
+    private static final String HOLD_BOX =
+            "SELECT proposal_id FROM box FORCE INDEX (PRIMARY) WHERE proposal_id = ? AND state IN ('OPEN', 'AWAITING_PAPER') LOCK IN SHARE MODE";
     private static final String LOCK =
             """
             SELECT weight, voter_id FROM electorate_invitee FORCE INDEX (ix_electorate_invitee_proposal_invitee)
@@ -96,7 +99,10 @@ public final class InviteeRows {
                                         readdressed.contains(Columns.id(row, 5))));
     }
 
-    /** The ids of the invitees without an account, by invitation; none unless the vote is open. */
+    /**
+     * The ids of the invitees without an account, by invitation; none unless the vote is open or
+     * waits for paper.
+     */
     static Map<UUID, UUID> unclaimed(Connection connection, UUID proposalId, Instant now)
             throws SQLException {
         return Sql.of(UNCLAIMED)
@@ -118,11 +124,14 @@ public final class InviteeRows {
     }
 
     /**
-     * Gives an account the vote of an invitee. Returns false if the invitee has an account, or the
-     * account a vote. Needs a transaction.
+     * Gives an account the vote of an invitee. Returns false if the invitee has an account, the
+     * account has a vote, or the ballots are final. Needs a transaction.
      */
     static boolean claim(Connection connection, Invitee invitee, UUID voterId) throws SQLException {
         UUID proposalId = invitee.proposalId();
+        if (Sql.of(HOLD_BOX).with(proposalId).ids(connection).isEmpty()) {
+            return false;
+        }
         List<Locked> rows =
                 Sql.of(LOCK)
                         .with(proposalId, invitee.id())

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.box.electorate.invitee;
 
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.Acceptance;
 import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
@@ -78,9 +79,12 @@ public class InviteeService {
         if (unclaimed.isEmpty()) {
             return;
         }
+        // A vote that is entered afterwards can exclude a member who was an invitee then.
+        MeetingPart part = box.meeting();
+        List<UUID> excluded = part == null ? List.of() : part.excluded();
         for (Acceptance accepted : spaces.acceptances(box.spaceId(), box.startsAt().toString())) {
             UUID inviteeId = unclaimed.get(accepted.invitationId());
-            if (inviteeId != null) {
+            if (inviteeId != null && !excluded.contains(accepted.userId())) {
                 claim(
                         new Invitee(
                                 box.proposalId(),

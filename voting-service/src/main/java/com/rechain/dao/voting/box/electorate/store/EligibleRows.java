@@ -2,8 +2,11 @@ package com.rechain.dao.voting.box.electorate.store;
 
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.record.MeetingRecords;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.WithdrawalRows;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,7 +27,14 @@ public final class EligibleRows {
     /** The eligibility for an electorate that the caller has read already. */
     public static Eligibility find(Connection connection, Box box, Electorate frozen)
             throws SQLException {
-        return RepresentedRows.added(connection, box, frozen)
-                .withWithdrawn(WithdrawalRows.find(connection, box));
+        Eligibility eligible =
+                RepresentedRows.added(connection, box, frozen)
+                        .withWithdrawn(WithdrawalRows.find(connection, box));
+        return box.meeting() == null
+                ? eligible
+                : LogRecordRows.document(connection, box.proposalId(), VoteRecord.Kind.ATTENDED)
+                        .map(MeetingRecords::present)
+                        .map(eligible::withAttendance)
+                        .orElse(eligible);
     }
 }

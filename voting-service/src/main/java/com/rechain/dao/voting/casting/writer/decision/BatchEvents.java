@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * The events of a batch: first one for each recorded ballot, then one for each ballot that lost
- * weight, then one for each that was cast with the link of a mail.
+ * weight, then one for each that was cast with the link of a mail. The link of a meeting has one
+ * mail for all its ballots.
  */
 public final class BatchEvents {
     private BatchEvents() {}
@@ -18,7 +19,7 @@ public final class BatchEvents {
         plan.recorded().forEach(ballot -> events.add(recorded(ballot)));
         plan.overrides().ballots().forEach(ballot -> events.add(reweighted(ballot)));
         for (Recorded ballot : plan.recorded()) {
-            if (ballot.cast().byLink()) {
+            if (ballot.cast().byLink() && ballot.cast().box().meeting() == null) {
                 events.add(BallotCastByLink.of(ballot));
             }
         }

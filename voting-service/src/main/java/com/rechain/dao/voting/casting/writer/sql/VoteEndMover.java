@@ -149,6 +149,7 @@ final class VoteEndMover {
                     isLate(box, cause.castAt()) && row.endsAt().equals(box.scheduledEnd())
                             ? Optional.of(cause.castAt().plus(extension(box)))
                             : Optional.empty();
+            case CHAIR -> throw new IllegalStateException("a ballot cannot act as the chair");
             case DECIDED, SUPER_QUORUM ->
                     Optional.of(afterAll(box, cause.castAt()))
                             .filter(end -> end.isBefore(row.endsAt()));

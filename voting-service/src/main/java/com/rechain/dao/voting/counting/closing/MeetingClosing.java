@@ -1,0 +1,103 @@
+package com.rechain.dao.voting.counting.closing;
+
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.tally.meeting.Attendance;
+import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.record.MeetingRecords;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxCancellation;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.box.attendance.VoteRoll;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.counting.result.ResultRows;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.secret.election.SecretElectionRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Ends the votes of meetings: lets them wait for their sheet, and logs who has attended. */
+@ApplicationScoped
+public class MeetingClosing {
+
+    private final Floors floors;
+    private final Outbox outbox;
+    private final Invalidations invalidations;
+    private final Clock clock;
+
+    MeetingClosing(Floors floors, Outbox outbox, Invalidations invalidations, Clock clock) {
+        this.floors = floors;
+        this.outbox = outbox;
+        this.invalidations = invalidations;
+        this.clock = clock;
+    }
+
+    /**
+     * The journal of the vote's meeting, if it has one. It is in another shard, so this must not
+     * run in the vote's transaction.
+     */
+    Optional<Journal> journal(Box box) {
+        return Optional.ofNullable(box.meeting())
+                .map(part -> floors.read(part.meetingId()).orElseThrow().journal());
+    }
+
+    /** Ends an open box. The transaction must hold its lock. */
+    boolean end(Connection connection, Box box, BoxStatus status, Journal journal)
+            throws SQLException {
+        if (box.rules().allowsPaper() && !SheetRows.isWaived(connection, box.proposalId())) {
+            return move(connection, status, BoxState.AWAITING_PAPER);
+        }
+        return makeFinal(connection, box, status, journal);
+    }
+
+    /**
+     * Logs the attendance, and passes the box on to be counted. The transaction must hold its lock.
+     *
+     * @param journal the one against which its sheet was checked
+     */
+    public boolean makeFinal(Connection connection, Box box, BoxStatus status, Journal journal)
+            throws SQLException {
+        Attendance attendance = VoteRoll.read(connection, box).attendance(journal, status);
+        LogRecordRows.append(
+                connection, MeetingRecords.attended(box.proposalId(), attendance, journal.size()));
+        if (box.rules().isSecret() && status.state() == BoxState.AWAITING_PAPER) {
+            SecretElectionRows.prolong(
+                    connection,
+                    box.proposalId(),
+                    Duration.between(status.endsAt(), clock.instant()).toDays());
+        }
+        return move(connection, status, BoxState.TALLYING);
+    }
+
+    /** Cancels a vote that still waits for its sheet. Needs a transaction. */
+    boolean giveUp(Connection connection, UUID proposalId) throws SQLException {
+        // Canceling locks the electorate before the box.
+        if (!ResultRows.claim(connection, proposalId)
+                || BoxRows.lock(connection, proposalId).orElseThrow().state()
+                        != BoxState.AWAITING_PAPER) {
+            return false;
+        }
+        invalidations.afterCommit(List.of(VoteChanges.tag(proposalId)));
+        return BoxCancellation.fail(
+                connection,
+                outbox,
+                BoxRows.find(connection, proposalId).orElseThrow(),
+                BoxCancellation.Failure.PAPER_MISSING);
+    }
+
+    private boolean move(Connection connection, BoxStatus status, BoxState next)
+            throws SQLException {
+        invalidations.afterCommit(List.of(VoteChanges.tag(status.proposalId())));
+        return BoxRows.move(connection, status.proposalId(), status.state(), next);
+    }
+}

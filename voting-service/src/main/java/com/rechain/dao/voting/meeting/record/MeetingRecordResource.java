@@ -1,0 +1,135 @@
+package com.rechain.dao.voting.meeting.record;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.counting.archive.ArchiveResponses;
+import com.rechain.dao.voting.counting.archive.MeetingArchives;
+import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.floor.FloorResponses;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** The HTTP routes to a meeting's minutes and to its archive. */
+@Path("/api/v1/meetings/{id}/floor")
+@Tag(name = "meetings")
+@RunOnVirtualThread
+@Problems("not-found: no such meeting, or you may not see it")
+public class MeetingRecordResource {
+
+    private final FloorAccess access;
+    private final Floors floors;
+    private final MinutesLifecycle minutes;
+    private final MeetingRecordService records;
+    private final MeetingArchives archives;
+
+    MeetingRecordResource(
+            FloorAccess access,
+            Floors floors,
+            MinutesLifecycle minutes,
+            MeetingRecordService records,
+            MeetingArchives archives) {
+        this.access = access;
+        this.floors = floors;
+        this.minutes = minutes;
+        this.records = records;
+        this.archives = archives;
+    }
+
+    @GET
+    @Path("/record")
+    @Authenticated
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "getMeetingRecord",
+            summary = "How the votes of a meeting were held, for its minutes",
+            description =
+                    "Attendance, exclusions and paper of each vote, and the weights of those who attended.")
+    @APIResponseSchema(value = MeetingRecord.class, responseDescription = "The record")
+    @Problems("forbidden: you are no member")
+    public Response record(@PathParam("id") UUID meetingId) {
+        return FloorResponses.of(
+                records.of(floors.read(access.member(meetingId).id()).orElseThrow()));
+    }
+
+    @POST
+    @Path("/finish")
+    @Authenticated
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "finishMeeting",
+            summary = "Finishes the minutes",
+            description =
+                    "The public log commits to the journal and the notes, and members get the results by mail. Nothing can be entered afterwards.")
+    @APIResponseSchema(value = MeetingRecord.class, responseDescription = "The record")
+    @Problems("forbidden: you are neither chair nor secretary")
+    @Problems({"vote-undecided: a vote has no outcome yet", "meeting-state: it was called off"})
+    public Response finish(@PathParam("id") UUID meetingId) {
+        return FloorResponses.of(
+                records.of(minutes.finish(access.leader(meetingId), access.userId())));
+    }
+
+    @GET
+    @Path("/archive")
+    @Operation(
+            operationId = "exportMeetingArchive",
+            summary = "All that is needed to verify a meeting, as one file",
+            description =
+                    "Its records from the notice to the minutes, the journal, the notes and the archive of each vote. `./dao verify` checks it. docs/formats/meeting.md describes it.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The archive",
+            content =
+                    @Content(
+                            mediaType = ArchiveResponses.ZIP,
+                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @Problems("meeting-state: the minutes are not finished")
+    @Problems(
+            "unavailable: the minutes are not in the log yet; repeat the request after Retry-After")
+    public Response archive(
+            @PathParam("id") UUID meetingId,
+            @QueryParam("since")
+                    @Parameter(
+                            description =
+                                    "The size of an earlier checkpoint. The archive then proves that the log continues it.")
+                    @Min(0)
+                    @Nullable Long since) {
+        FloorState floor = floors.read(access.reader(meetingId).id()).orElseThrow();
+        Meeting meeting = floor.meeting();
+        if (minutes.seal(meeting).isEmpty()) {
+            return ProblemResponses.of(
+                    VotingProblem.MEETING_STATE
+                            .with("A meeting has its archive once its minutes are finished.")
+                            .and("state", meeting.state()));
+        }
+        return archives.prepare(floor, since == null ? 0 : since)
+                .map(content ->
+                        ArchiveResponses.download(
+                                meetingId,
+                                meeting.details().title(),
+                                output -> archives.write(content, output)))
+                .orElseGet(ArchiveResponses::notLoggedYet);
+    }
+}

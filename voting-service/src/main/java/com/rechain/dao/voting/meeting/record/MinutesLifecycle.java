@@ -1,0 +1,125 @@
+package com.rechain.dao.voting.meeting.record;
+
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.record.MeetingRecords;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.BoxCancellation;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.counting.archive.MeetingArchives;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.meeting.floor.OutcomeReports;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/**
+ * Finishes the minutes: proposal-service freezes the notes, and the log then commits to them and to
+ * the journal.
+ */
+@ApplicationScoped
+class MinutesLifecycle {
+
+    private final Floors floors;
+    private final OutcomeReports outcomes;
+    private final MeetingsApi meetings;
+    private final Boxes boxes;
+    private final Primary primary;
+    private final Invalidations invalidations;
+
+    MinutesLifecycle(
+            Floors floors,
+            OutcomeReports outcomes,
+            @RestClient MeetingsApi meetings,
+            Boxes boxes,
+            Primary primary,
+            Invalidations invalidations) {
+        this.floors = floors;
+        this.outcomes = outcomes;
+        this.meetings = meetings;
+        this.boxes = boxes;
+        this.primary = primary;
+        this.invalidations = invalidations;
+    }
+
+    /**
+     * @throws ProblemException with the refusal of proposal-service
+     */
+    FloorState finish(FloorState floor, UUID officer) {
+        outcomes.report(floor);
+        return floors.store(meetings.finish(floor.id(), new MeetingsApi.Act(officer)));
+    }
+
+    /**
+     * The record of finished minutes. It is logged at its first use, so a failure between the two
+     * services needs no repair.
+     */
+    Optional<MeetingRecord.MinutesSeal> seal(Meeting meeting) {
+        if (meeting.state() != MeetingState.FINISHED) {
+            return Optional.empty();
+        }
+        return primary.call(connection -> logged(connection, meeting.id()))
+                .or(() -> {
+                    meeting.votes().stream()
+                            .filter(vote -> BoxState.CANCELED.name().equals(vote.outcome()))
+                            .forEach(this::cancelBox);
+                    return primary.transact(connection -> log(connection, meeting.id()));
+                })
+                .map(MeetingRecord.MinutesSeal::of);
+    }
+
+    /** The event of a canceled vote may still be on its way. */
+    private void cancelBox(MeetingVote vote) {
+        UUID proposalId =
+                boxes.find(vote.proposalId())
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        PlatformProblem.UNAVAILABLE
+                                                .with(
+                                                        "A vote of the meeting is not known here yet. Try again.")
+                                                .retryAfter(Duration.ofSeconds(1))))
+                        .proposalId();
+        if (primary.transact(connection -> BoxCancellation.cancel(connection, proposalId))) {
+            invalidations.now(List.of(VoteChanges.tag(proposalId)));
+        }
+    }
+
+    private Optional<String> log(Connection connection, UUID meetingId) throws SQLException {
+        FloorState floor = floors.lock(connection, meetingId);
+        if (logged(connection, meetingId).isEmpty()) {
+            MeetingStep finished =
+                    floor.meeting().step(MeetingStep.StepKind.FINISHED).orElseThrow();
+            LogRecordRows.append(
+                    connection,
+                    MeetingRecords.minutes(
+                            meetingId,
+                            floor.journal(),
+                            MeetingArchives.notes(floor.meeting()),
+                            Objects.requireNonNull(finished.by()),
+                            finished.at()));
+        }
+        return logged(connection, meetingId);
+    }
+
+    private static Optional<String> logged(Connection connection, UUID meetingId)
+            throws SQLException {
+        return LogRecordRows.document(connection, meetingId, VoteRecord.Kind.MINUTES);
+    }
+}

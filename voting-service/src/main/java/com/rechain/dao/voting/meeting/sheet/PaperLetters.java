@@ -1,0 +1,181 @@
+package com.rechain.dao.voting.meeting.sheet;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import com.rechain.dao.voting.box.paper.ConfirmedSheet;
+import com.rechain.dao.voting.box.paper.Sheet;
+import com.rechain.dao.voting.box.paper.SheetRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Enters a member's letter on the sheets of all votes of a postal meeting. */
+@ApplicationScoped
+class PaperLetters {
+
+    private final Primary primary;
+    private final Boxes boxes;
+    private final SheetService sheets;
+
+    PaperLetters(Primary primary, Boxes boxes, SheetService sheets) {
+        this.primary = primary;
+        this.boxes = boxes;
+        this.sheets = sheets;
+    }
+
+    PaperLetter read(Meeting meeting, UUID memberId) {
+        return new PaperLetter(
+                memberId,
+                votes(meeting).stream().flatMap(box -> choice(box, memberId).stream()).toList());
+    }
+
+    /**
+     * Checks all choices before it stores one. Each vote is in its own shard, so it takes its own
+     * transaction; repeating the letter completes it.
+     */
+    Optional<Problem> save(
+            Meeting meeting, UUID memberId, UUID officer, PaperLetterRequest letter) {
+        Map<UUID, Box> votes =
+                votes(meeting).stream().collect(Collectors.toMap(Box::proposalId, box -> box));
+        Map<UUID, Sheet.Line> changed = new LinkedHashMap<>();
+        Set<UUID> seen = new HashSet<>();
+        List<FieldError> errors = new ArrayList<>();
+        for (int i = 0; i < letter.choices().size(); i++) {
+            PaperLetterRequest.LetterChoiceRequest wanted = letter.choices().get(i);
+            String place = "choices[" + i + "]";
+            Box box = votes.get(wanted.proposalId());
+            if (box == null) {
+                errors.add(
+                        new FieldError(
+                                place + ".proposalId",
+                                "agenda",
+                                "This is no vote of the meeting, or a secret one."));
+            } else if (!seen.add(box.proposalId())) {
+                errors.add(
+                        new FieldError(
+                                place + ".proposalId",
+                                "twice",
+                                "The letter names this vote twice."));
+            } else {
+                Sheet.Line line = SheetCheck.line(box, memberId, wanted.choice(), place, errors);
+                if (isChange(box, line, place + ".proposalId", errors)) {
+                    changed.put(box.proposalId(), line);
+                }
+            }
+        }
+        return SheetRefusals.of(errors).or(() -> storeAll(changed, officer));
+    }
+
+    /** A row that stays the same is no edit, so it voids no hand-over. */
+    private boolean isChange(Box box, Sheet.Line line, String field, List<FieldError> errors) {
+        Optional<PaperLetter.LetterChoice> stored = choice(box, line.voterId());
+        if (Objects.equals(
+                line.choice(), stored.map(PaperLetter.LetterChoice::choice).orElse(null))) {
+            return false;
+        }
+        if (stored.isEmpty()) {
+            errors.add(SheetCheck.notInElectorate(field));
+        } else if (!stored.get().editable()) {
+            errors.add(closed(field));
+        }
+        return true;
+    }
+
+    private Optional<Problem> storeAll(Map<UUID, Sheet.Line> changed, UUID officer) {
+        List<FieldError> errors = new ArrayList<>();
+        changed.forEach((proposalId, line) ->
+                primary.transact(connection -> store(connection, proposalId, line, officer))
+                        .ifPresent(errors::add));
+        return SheetRefusals.of(errors);
+    }
+
+    private static Optional<FieldError> store(
+            Connection connection, UUID proposalId, Sheet.Line line, UUID officer)
+            throws SQLException {
+        BoxStatus status = BoxRows.lock(connection, proposalId).orElseThrow();
+        Sheet sheet = SheetRows.find(connection, proposalId);
+        if (!isEditable(status, sheet)) {
+            return Optional.of(closed("choices"));
+        }
+        SheetRows.remove(connection, proposalId, line.voterId());
+        if (line.choice() != null) {
+            if (SheetRows.size(connection, proposalId) >= Sheet.MAX_ROWS) {
+                return Optional.of(SheetCheck.tooManyRows("choices"));
+            }
+            SheetRows.add(connection, proposalId, List.of(line));
+        }
+        SheetRows.put(connection, proposalId, sheet.editedBy(officer, false, null));
+        return Optional.empty();
+    }
+
+    private List<Box> votes(Meeting meeting) {
+        return meeting.votes().stream()
+                .flatMap(vote -> boxes.find(vote.proposalId()).stream())
+                .filter(box -> !box.rules().isSecret())
+                .toList();
+    }
+
+    /** Empty if the member is not in the vote's electorate. */
+    private Optional<PaperLetter.LetterChoice> choice(Box box, UUID memberId) {
+        SqlFunction<Connection, Optional<PaperLetter.LetterChoice>> find =
+                connection -> choice(connection, box, memberId);
+        return primary.call(find)
+                .or(() -> {
+                    sheets.admitInvitees(box);
+                    return primary.call(find);
+                });
+    }
+
+    private static Optional<PaperLetter.LetterChoice> choice(
+            Connection connection, Box box, UUID memberId) throws SQLException {
+        UUID proposalId = box.proposalId();
+        Optional<ElectorateRows.Entry> entry =
+                ElectorateRows.entry(connection, proposalId, memberId);
+        if (entry.isEmpty()) {
+            return Optional.empty();
+        }
+        BoxStatus status = BoxRows.status(connection, proposalId).orElseThrow();
+        boolean isCounted =
+                SheetRefusals.isFinal(status)
+                        && ConfirmedSheet.find(connection, box)
+                                .filter(sheet -> sheet.voters().contains(memberId))
+                                .isPresent();
+        return Optional.of(
+                new PaperLetter.LetterChoice(
+                        proposalId,
+                        SheetRows.lineOf(connection, proposalId, memberId)
+                                .map(Sheet.Line::choice)
+                                .orElse(null),
+                        entry.get().hasBallot() && !isCounted,
+                        isEditable(status, SheetRows.find(connection, proposalId))));
+    }
+
+    private static boolean isEditable(BoxStatus status, Sheet sheet) {
+        return !SheetRefusals.isFinal(status) && sheet.urn() == null;
+    }
+
+    private static FieldError closed(String field) {
+        return new FieldError(
+                field,
+                "sheet-closed",
+                "This vote takes no more letters: it is counted or canceled, or its sheet has totals.");
+    }
+}

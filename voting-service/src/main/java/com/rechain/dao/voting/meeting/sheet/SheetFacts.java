@@ -1,0 +1,67 @@
+package com.rechain.dao.voting.meeting.sheet;
+
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.attendance.VoteRoll;
+import com.rechain.dao.voting.box.paper.ConfirmedSheet;
+import com.rechain.dao.voting.box.paper.Sheet;
+import com.rechain.dao.voting.box.paper.SheetRows;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stored sheet, with all that it is checked against.
+ *
+ * @param confirmedBy null until it is confirmed
+ */
+record SheetFacts(
+        BoxStatus status,
+        Sheet sheet,
+        List<Sheet.Line> lines,
+        @Nullable UUID confirmedBy,
+        SheetCheck check) {
+
+    /**
+     * The version is read before the rows, so it never names newer rows than those that are shown.
+     */
+    static SheetFacts read(Connection connection, Box box, BoxStatus status, Journal journal)
+            throws SQLException {
+        Sheet sheet = SheetRows.find(connection, box.proposalId());
+        List<Sheet.Line> lines = SheetRows.lines(connection, box.proposalId());
+        VoteRoll roll = VoteRoll.read(connection, box);
+        Optional<ConfirmedSheet> confirmed =
+                SheetRefusals.isFinal(status)
+                        ? ConfirmedSheet.find(connection, box)
+                        : Optional.empty();
+        Set<UUID> voted = new HashSet<>(roll.voted());
+        confirmed.ifPresent(logged -> logged.voters().forEach(voted::remove));
+        boolean isPostal = Objects.requireNonNull(box.meeting()).form() == MeetingForm.POSTAL;
+        return new SheetFacts(
+                status,
+                sheet,
+                lines,
+                confirmed.map(ConfirmedSheet::confirmedBy).orElse(null),
+                new SheetCheck(
+                        box,
+                        roll.own(),
+                        roll.flows(),
+                        voted,
+                        isPostal ? roll.own().keySet() : VoteRoll.there(box, status, journal)));
+    }
+
+    /** Why it cannot be handed over or confirmed as it is. */
+    Optional<Problem> unlessComplete() {
+        return SheetRefusals.unlessAwaited(status)
+                .or(() -> SheetRefusals.of(check.ofComplete(lines, sheet.urn())));
+    }
+}

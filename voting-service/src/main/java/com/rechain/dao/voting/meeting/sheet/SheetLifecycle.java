@@ -1,0 +1,230 @@
+package com.rechain.dao.voting.meeting.sheet;
+
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
+import com.rechain.dao.platform.storage.clock.PrimaryTime;
+import com.rechain.dao.platform.storage.replica.freshness.OwnWrites;
+import com.rechain.dao.platform.storage.sql.AfterCommit;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
+import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.Urn;
+import com.rechain.dao.tally.record.MeetingRecords;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.paper.PaperCount;
+import com.rechain.dao.voting.box.paper.Sheet;
+import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.casting.writer.sql.PaperBallotRows;
+import com.rechain.dao.voting.counting.closing.MeetingClosing;
+import com.rechain.dao.voting.counting.closing.VoteCloser;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.meeting.floor.OutcomeReports;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jboss.logging.Logger;
+
+/**
+ * Hands sheets over, and confirms or waives them. Each step locks the box, can be repeated, and
+ * returns its refusal if there is one.
+ */
+@ApplicationScoped
+class SheetLifecycle {
+
+    private static final Logger LOG = Logger.getLogger(SheetLifecycle.class);
+
+    private final Primary primary;
+    private final MeetingClosing closing;
+    private final VoteCloser closer;
+    private final OutcomeReports outcomes;
+    private final Outbox outbox;
+    private final OwnWrites writes;
+    private final PrimaryTime time;
+    private final Clock clock;
+
+    SheetLifecycle(
+            Primary primary,
+            MeetingClosing closing,
+            VoteCloser closer,
+            OutcomeReports outcomes,
+            Outbox outbox,
+            OwnWrites writes,
+            PrimaryTime time,
+            Clock clock) {
+        this.primary = primary;
+        this.closing = closing;
+        this.closer = closer;
+        this.outcomes = outcomes;
+        this.outbox = outbox;
+        this.writes = writes;
+        this.time = time;
+        this.clock = clock;
+    }
+
+    Optional<Problem> handOver(Box box, Journal journal, UUID officer, int version) {
+        return primary.transact(connection -> {
+            SheetFacts facts = lock(connection, box, journal);
+            Optional<Problem> refusal = SheetRefusals.unlessSeen(facts.sheet(), version);
+            if (refusal.isPresent() || facts.sheet().handedOver()) {
+                return refusal;
+            }
+            refusal = facts.unlessComplete();
+            if (refusal.isEmpty()) {
+                SheetRows.put(connection, box.proposalId(), facts.sheet().handedOverBy(officer));
+            }
+            return refusal;
+        });
+    }
+
+    Optional<Problem> confirm(Box box, FloorState floor, UUID officer, int version) {
+        return thenCount(
+                box,
+                floor,
+                connection -> {
+                    SheetFacts facts = lock(connection, box, floor.journal());
+                    Optional<Problem> refusal =
+                            unlessSecondOfficer(facts.sheet(), officer, version);
+                    if (refusal.isPresent() || facts.confirmedBy() != null) {
+                        return refusal;
+                    }
+                    refusal = facts.unlessComplete();
+                    if (refusal.isEmpty()) {
+                        storeBallots(connection, facts, officer);
+                        closing.makeFinal(connection, box, facts.status(), floor.journal());
+                    }
+                    return refusal;
+                });
+    }
+
+    Optional<Problem> waive(Box box, FloorState floor) {
+        return thenCount(
+                box,
+                floor,
+                connection -> {
+                    BoxStatus status = BoxRows.lock(connection, box.proposalId()).orElseThrow();
+                    boolean hasRows = SheetRows.size(connection, box.proposalId()) > 0;
+                    if (SheetRefusals.isFinal(status) && !hasRows) {
+                        return Optional.empty();
+                    }
+                    Optional<Problem> refusal =
+                            SheetRefusals.unlessAwaited(status)
+                                    .or(() ->
+                                            SheetRefusals.when(
+                                                    hasRows,
+                                                    VotingProblem.SHEET_NOT_EMPTY,
+                                                    "Tellers have entered rows. Have them confirmed, or remove them."));
+                    if (refusal.isEmpty()) {
+                        SheetRows.waive(connection, box.proposalId(), true);
+                        closing.makeFinal(connection, box, status, floor.journal());
+                    }
+                    return refusal;
+                });
+    }
+
+    private Optional<Problem> thenCount(
+            Box box, FloorState floor, SqlFunction<Connection, Optional<Problem>> step) {
+        Optional<Problem> refusal = primary.transact(step);
+        if (refusal.isEmpty()) {
+            closer.countNow(box.proposalId());
+            try {
+                outcomes.report(floor);
+            } catch (RuntimeException e) {
+                // The event of the result does the same later.
+                RetryLog.failedTo("report the result of " + box.proposalId(), LOG, e);
+            }
+        }
+        return refusal;
+    }
+
+    private static SheetFacts lock(Connection connection, Box box, Journal journal)
+            throws SQLException {
+        return SheetFacts.read(
+                connection, box, BoxRows.lock(connection, box.proposalId()).orElseThrow(), journal);
+    }
+
+    private static Optional<Problem> unlessSecondOfficer(Sheet sheet, UUID officer, int version) {
+        return SheetRefusals.unlessSeen(sheet, version)
+                .or(() ->
+                        SheetRefusals.when(
+                                !sheet.handedOver(),
+                                VotingProblem.SHEET_NOT_HANDED_OVER,
+                                "An officer must hand the sheet over first."))
+                .or(() ->
+                        SheetRefusals.when(
+                                officer.equals(sheet.enteredBy()),
+                                VotingProblem.SECOND_OFFICER_NEEDED,
+                                "You have handed this sheet over. Another officer must confirm it."));
+    }
+
+    private void storeBallots(Connection connection, SheetFacts facts, UUID confirmedBy)
+            throws SQLException {
+        // The instance that has closed the box may have a clock that is ahead.
+        Instant at =
+                Collections.max(
+                        List.of(
+                                clock.instant().truncatedTo(ChronoUnit.MICROS),
+                                facts.status().endsAt()));
+        Set<UUID> counted = facts.check().weights(facts.lines()).keySet();
+        Map<UUID, String> choices = new TreeMap<>();
+        facts.lines().stream()
+                .filter(line -> counted.contains(line.voterId()))
+                .forEach(line ->
+                        choices.put(line.voterId(), Objects.requireNonNullElse(line.choice(), "")));
+        String hash = LogRecordRows.append(connection, logRecord(facts, choices, confirmedBy, at));
+        if (facts.sheet().urn() != null) {
+            choices.replaceAll((_, _) -> Urn.choice(hash));
+        }
+        PaperBallotRows.write(connection, facts.check().box(), choices, at);
+        AfterCommit.run(() -> announce(counted));
+    }
+
+    private static VoteRecord logRecord(
+            SheetFacts facts, Map<UUID, String> choices, UUID confirmedBy, Instant at) {
+        UUID proposalId = facts.status().proposalId();
+        UUID enteredBy = Objects.requireNonNull(facts.sheet().enteredBy());
+        Urn urn = facts.sheet().urn();
+        List<UUID> setAside =
+                facts.lines().stream()
+                        .map(Sheet.Line::voterId)
+                        .filter(facts.check().voted()::contains)
+                        .toList();
+        VoteRecord sheet =
+                urn == null
+                        ? MeetingRecords.paper(
+                                proposalId, enteredBy, confirmedBy, at, choices, setAside)
+                        : MeetingRecords.urn(
+                                proposalId, enteredBy, confirmedBy, at, choices.keySet(), urn);
+        return sheet.with(
+                "way",
+                facts.sheet().hands() ? PaperCount.PaperWay.HANDS : PaperCount.PaperWay.PAPER);
+    }
+
+    /** Lists remember that a voter has no ballot until that voter writes. */
+    private void announce(Set<UUID> voters) {
+        outbox.inserted();
+        long committed = time.latest();
+        CompletableFuture.allOf(
+                        voters.stream()
+                                .map(voter -> writes.note(voter, committed))
+                                .toArray(CompletableFuture<?>[]::new))
+                .join();
+    }
+}

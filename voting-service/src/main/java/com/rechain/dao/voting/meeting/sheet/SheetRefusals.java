@@ -1,0 +1,66 @@
+package com.rechain.dao.voting.meeting.sheet;
+
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.paper.Sheet;
+import java.util.List;
+import java.util.Optional;
+
+/** The reasons for which a change of a sheet is refused. */
+final class SheetRefusals {
+
+    private SheetRefusals() {}
+
+    /** Whether the vote takes no more ballots, also none on paper. */
+    static boolean isFinal(BoxStatus status) {
+        return switch (status.state()) {
+            case WAITING, OPEN, AWAITING_PAPER -> false;
+            case TALLYING, DECRYPTING, CLOSED, HELD, CANCELED -> true;
+        };
+    }
+
+    static Optional<Problem> unlessEditable(BoxStatus status) {
+        return when(
+                        isFinal(status),
+                        VotingProblem.SHEET_CLOSED,
+                        "The vote is counted or canceled, so its sheet cannot change.")
+                .or(() ->
+                        when(
+                                status.state() == BoxState.WAITING,
+                                VotingProblem.SHEET_NOT_DUE,
+                                "The vote has not opened yet."));
+    }
+
+    static Optional<Problem> unlessAwaited(BoxStatus status) {
+        return unlessEditable(status)
+                .or(() ->
+                        when(
+                                status.state() == BoxState.OPEN,
+                                VotingProblem.SHEET_NOT_DUE,
+                                "Members can still vote themselves. Wait until the vote has closed."));
+    }
+
+    static Optional<Problem> unlessSeen(Sheet sheet, int version) {
+        return when(
+                        sheet.version() != version,
+                        VotingProblem.SHEET_CHANGED,
+                        "The sheet was edited meanwhile. Read it again.")
+                .map(problem -> problem.and("version", sheet.version()));
+    }
+
+    static Optional<Problem> of(List<FieldError> errors) {
+        return errors.stream()
+                .findFirst()
+                .map(first ->
+                        VotingProblem.INVALID_SHEET
+                                .with("`" + first.field() + "`: " + first.message())
+                                .because(errors));
+    }
+
+    static Optional<Problem> when(boolean refused, VotingProblem kind, String detail) {
+        return refused ? Optional.of(kind.with(detail)) : Optional.empty();
+    }
+}

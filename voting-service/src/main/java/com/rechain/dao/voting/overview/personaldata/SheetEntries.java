@@ -1,0 +1,38 @@
+package com.rechain.dao.voting.overview.personaldata;
+
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.rechain.dao.platform.domain.personaldata.PageQuery;
+import com.rechain.dao.platform.domain.personaldata.PersonalData;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The rows that tellers have entered in a person's name, also those that never became a ballot. */
+@ApplicationScoped
+class SheetEntries implements PersonalData {
+
+    private static final String OF_PERSON =
+            "SELECT proposal_id, choice FROM sheet_row WHERE voter_id = ? AND proposal_id > ? ORDER BY proposal_id LIMIT 100";
+
+    /** A row of a sheet. In an urn it has no choice. */
+    record SheetEntry(UUID proposalId, @JsonRawValue @Nullable String choice) {}
+
+    @Override
+    public void write(UUID personId, PersonalDataDocument document) throws IOException {
+        PageQuery<SheetEntry> all =
+                (connection, last) ->
+                        Sql.of(OF_PERSON)
+                                .with(personId, last == null ? Ids.BEFORE_ALL : last.proposalId())
+                                .list(
+                                        connection,
+                                        row ->
+                                                new SheetEntry(
+                                                        Columns.id(row, 1), row.getString(2)));
+        document.list("paperBallots", all);
+    }
+}
