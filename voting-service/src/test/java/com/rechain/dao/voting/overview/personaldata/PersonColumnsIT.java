@@ -45,6 +45,8 @@ class PersonColumnsIT {
                     "secret_credential.voter_id",
                     // All members see it with the trustees.
                     "trustee_group.named_by",
+                    // All members see it with the result.
+                    "sheet.entered_by",
                     // An instance of the service, not a person.
                     "log_head.leader",
                     // A group of trustees, not a person.

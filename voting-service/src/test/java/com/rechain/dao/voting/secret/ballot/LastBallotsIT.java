@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -12,6 +13,7 @@ import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
 import com.rechain.dao.voting.secret.decryption.SecretFixture;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
+import com.rechain.dao.voting.support.Hall;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class LastBallotsIT {
     FakeUserService users;
+    FakeProposalService proposals;
     @Inject Votes votes;
     @Inject MovableClock clock;
     @Inject ProofPool pool;
@@ -72,6 +75,32 @@ class LastBallotsIT {
                 checkersAreFree.complete(true);
                 pool.leave(others, 50_000);
                 clock.run();
+            }
+        }
+    }
+
+    @Test
+    void inAHallEveryBallotMayBeOneOfTheLast() throws Exception {
+        Hall hall = new Hall(proposals, users.aSpace(), "HALL");
+        UUID item = hall.motion("{\"secret\":\"belenios-3.3.0\"}");
+        hall.checkIn(hall.chair);
+        Proposal vote = hall.open(item);
+        String ballot = SecretFixture.encrypt(hall.chair, vote, List.of(1, 0, 0));
+        CompletableFuture<Boolean> checkersAreFree = new CompletableFuture<>();
+        pool.enter(item, 50_000, true);
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            try {
+                occupyCheckers(threads, checkersAreFree);
+                Future<Response> answer =
+                        threads.submit(() -> SecretFixture.put(hall.chair, vote, ballot));
+
+                Votes.await(() -> isHeld(vote));
+
+                checkersAreFree.complete(true);
+                assertThat(answer.get().statusCode()).isEqualTo(201);
+            } finally {
+                checkersAreFree.complete(true);
+                pool.leave(item, 50_000);
             }
         }
     }

@@ -1,0 +1,205 @@
+package com.rechain.dao.voting.meeting.sheet;
+
+import static com.rechain.dao.voting.meeting.sheet.Tellers.assertInvalid;
+import static com.rechain.dao.voting.meeting.sheet.Tellers.named;
+import static com.rechain.dao.voting.meeting.sheet.Tellers.row;
+import static com.rechain.dao.voting.meeting.sheet.Tellers.sheet;
+import static com.rechain.dao.voting.meeting.sheet.Tellers.urn;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.equalTo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.cli.TallyMain;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.fake.FakeProposalService;
+import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.voting.secret.decryption.SecretFixture;
+import com.rechain.dao.voting.support.ApiSchemas;
+import com.rechain.dao.voting.support.Hall;
+import com.rechain.dao.voting.support.Ledger;
+import com.rechain.dao.voting.support.Proposal;
+import com.rechain.dao.voting.support.SampleVotes;
+import com.rechain.dao.voting.support.VoterClient;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The totals of an urn are added to the open or the decrypted sums. */
+@QuarkusTest
+@SkippedInContainers
+class UrnIT {
+
+    private static final String SECRET = "{\"secret\":\"belenios-3.3.0\",\"leastBallots\":\"%d\"}";
+
+    FakeUserService users;
+    FakeProposalService proposals;
+    @Inject Ledger ledger;
+    @Inject Tellers tellers;
+
+    private Hall hall;
+    private VoterClient ada;
+    private VoterClient ben;
+    private VoterClient cem;
+
+    @BeforeEach
+    void threeMembers() {
+        hall = new Hall(proposals, users.aSpace(), "HALL");
+        ada = hall.member(3);
+        ben = hall.member(2);
+        cem = hall.member(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "BASIC | 1 4 0 | 4 4 0",
+                "APPROVAL | 5 4 0 | 8 4 3",
+                "SCORE | 7 50 0 | 37 59 0",
+                "BUDGET | 5 4 0 | 8 4 3"
+            })
+    void handsCountInResultTallyVoteFileAndArchive(
+            SystemName system, String totals, String scores, @TempDir Path folder)
+            throws IOException {
+        Proposal vote = open(system, SampleVotes.rules(system));
+        ada.put(vote, "{\"choice\":" + SampleVotes.choices(system).getFirst() + "}")
+                .then()
+                .statusCode(201);
+        tellers.close(hall, vote);
+
+        String result =
+                tellers.enter(hall, vote, urn(totals, "1", ben, cem))
+                        .body("result.scores.score", contains(scores.split(" ")))
+                        .body("result.cast.weight", equalTo("9"), "paper.way", equalTo("HANDS"))
+                        .extract()
+                        .asString();
+
+        ada.get("/tally", vote)
+                .then()
+                .body("scores.score", contains(scores.split(" ")), "ballots", equalTo(3));
+        ben.get("/ballot", vote).then().body("choice.keySet()", contains("paper"));
+        JsonNode certified = StrictJson.parse(result).orElseThrow().path("result");
+        ApiSchemas.assertFits("ResultDocument", certified);
+        JsonNode counted =
+                count(
+                        Files.writeString(
+                                folder.resolve("vote.json"),
+                                ada.get("/ballots/export/vote-file", vote).asString()));
+        assertThat(List.of("scores", "cast", "eligible", "quorum", "outcome"))
+                .allSatisfy(
+                        field -> assertThat(counted.get(field)).isEqualTo(certified.get(field)));
+        assertThat(Tellers.verified(hall)).contains("The weight 6 of 9 rests on");
+        assertThat(ada.get("/ballots/export", vote).asString()).contains(ben.userId() + ",secret,");
+    }
+
+    @Test
+    void anUrnIsAddedToTheDecryptedSums() {
+        Proposal vote = secretWithABallotOfAda(1);
+        assertInvalid(
+                hall.put(hall.chair, sheet(vote), named(row(ben, 1))),
+                "rows[0].choice",
+                "urn-choice");
+        assertInvalid(
+                hall.put(hall.chair, sheet(vote), urn("0 5 0", "0", ben, ada)),
+                "rows[1].voterId",
+                "own-ballot");
+        assertInvalid(
+                hall.put(hall.chair, sheet(vote), urn("2 4 0", "1", ben, cem)),
+                "urn.totals",
+                "urn-sum");
+
+        tellers.enter(hall, vote, urn("2 3 0", "1", ben, cem))
+                .body("result.scores.score", contains("5", "3", "0"));
+
+        ada.get("/tally", vote)
+                .then()
+                .body("scores.score", contains("5", "3", "0"), "weight", equalTo("9"));
+        assertThat(Tellers.verified(hall)).contains("The weight 6 of 9 rests on");
+    }
+
+    @Test
+    void anUrnDoesNotHelpToDecryptTooFewBallots() {
+        Proposal vote = secretWithABallotOfAda(2);
+
+        tellers.enter(hall, vote, urn("6 0 0", "0", ben, cem))
+                .body("result.sealed", equalTo("FEW_BALLOTS"));
+
+        ada.get("/tally", vote)
+                .then()
+                .body("scores.score", contains("0", "0", "0"), "weight", equalTo("9"));
+        Tellers.verified(hall);
+    }
+
+    @Test
+    void anUrnAloneDecidesASecretVote() {
+        Proposal vote = open(SystemName.BASIC, SECRET.formatted(3));
+        tellers.close(hall, vote);
+
+        tellers.enter(hall, vote, urn("4 2 0", "0", ben, cem))
+                .body("outcome", equalTo("SUCCEEDED"));
+
+        ada.get("/tally", vote).then().body("scores.score", contains("4", "2", "0"));
+        Tellers.verified(hall);
+    }
+
+    @Test
+    void theDaysOfWaitingForTheSheetAreNotTakenFromTheTrustees() {
+        Proposal vote = secretWithABallotOfAda(1);
+        ledger.tamper(
+                "UPDATE box SET ends_at = ends_at - INTERVAL 73 HOUR WHERE proposal_id = ?",
+                vote.id());
+
+        hall.post(hall.chair, sheet(vote) + "/waiver", Map.of()).statusCode(200);
+
+        ada.get("/secret", vote)
+                .then()
+                .body(
+                        "openBy",
+                        equalTo(
+                                ledger.row(vote.id())
+                                        .endsAt()
+                                        .plus(Duration.ofDays(17))
+                                        .toString()));
+    }
+
+    private Proposal secretWithABallotOfAda(int leastBallots) {
+        Proposal vote = open(SystemName.BASIC, SECRET.formatted(leastBallots));
+        SecretFixture.put(ada, vote, SecretFixture.encrypt(ada, vote, List.of(1, 0, 0)))
+                .then()
+                .statusCode(201);
+        tellers.close(hall, vote);
+        return vote;
+    }
+
+    private Proposal open(SystemName system, String rules) {
+        UUID item = Tellers.item(hall, system, rules);
+        hall.checkIn(ada, ben, cem);
+        return hall.open(item);
+    }
+
+    private static JsonNode count(Path file) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, UTF_8);
+        assertThat(TallyMain.run(new String[] {file.toString()}, out, out))
+                .as(() -> output.toString(UTF_8))
+                .isZero();
+        return StrictJson.parse(output.toByteArray()).orElseThrow();
+    }
+}
