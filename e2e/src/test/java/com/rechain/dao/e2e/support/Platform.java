@@ -8,12 +8,13 @@ import com.rechain.dao.e2e.compose.ComposeStack;
 import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.net.URI;
+import java.net.URL;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The platform under test, chosen by {@code -Ddao.platform}; by default the processes of {@link
- * Suite}. Starts at its first use.
+ * Suite}. Starts at its first use. The property can also be the address of a platform that is up.
  */
 public final class Platform {
     private static final class Chosen {
@@ -39,6 +40,14 @@ public final class Platform {
         return "http://localhost:" + url().getPort();
     }
 
+    /** The page with the mails that it has sent. */
+    public static URI mailUrl() {
+        return URI.create(
+                isUpAlready()
+                        ? System.getProperty("dao.mail.url", "http://127.0.0.1:8190")
+                        : Suite.get().mailUrl());
+    }
+
     /** The failure of the first requests after the start, or empty if they worked. */
     public static Optional<String> firstFailure() {
         return Chosen.FIRST_FAILURE;
@@ -50,7 +59,7 @@ public final class Platform {
      * throughout.
      */
     public static ApiClient anyone() {
-        return ApiClient.of(url()).withAttempts(runsAsProcesses() ? 1 : ATTEMPTS);
+        return ApiClient.of(url()).withAttempts(runsAsProcesses() || isUpAlready() ? 1 : ATTEMPTS);
     }
 
     /** Waits until the processes work again after a fault, so that the next test meets none. */
@@ -59,6 +68,10 @@ public final class Platform {
         assertThat(FirstJourney.on(url(), votingInstances()))
                 .as("the failure after a fault")
                 .isEmpty();
+    }
+
+    private static boolean isUpAlready() {
+        return NAME.startsWith("http");
     }
 
     private static boolean runsAsProcesses() {
@@ -74,6 +87,9 @@ public final class Platform {
     }
 
     private static URI start() {
+        if (isUpAlready()) {
+            return URI.create(NAME);
+        }
         return switch (NAME) {
             case "processes" -> URI.create(Suite.get().fleet().url());
             case "compose" -> ComposeStack.get().url();

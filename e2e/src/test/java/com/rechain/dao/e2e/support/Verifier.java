@@ -42,13 +42,23 @@ public final class Verifier {
                 .doesNotContain("WRONG");
     }
 
+    /** The verifier's output for the archive in a file. */
+    public static String check(Path archive) {
+        return run("", archive.toString());
+    }
+
     private static String output(
             String platform, String proposalId, String token, String... options) {
+        return run(
+                token,
+                Stream.concat(Stream.of(platform + "/p/" + proposalId), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static String run(String token, String... words) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
-        String[] words =
-                Stream.concat(Stream.of(platform + "/p/" + proposalId), Stream.of(options))
-                        .toArray(String[]::new);
+
         assertThatCode(() -> VerifyMain.run(words, token, out, out)).doesNotThrowAnyException();
         return output.toString(UTF_8);
     }

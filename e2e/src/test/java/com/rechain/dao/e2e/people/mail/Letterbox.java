@@ -2,9 +2,8 @@ package com.rechain.dao.e2e.people.mail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.ApiClient;
-import com.rechain.dao.e2e.support.Suite;
+import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Waiting;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +13,7 @@ import java.util.Optional;
 
 /** The mails that the platform has sent over SMTP, by the address that they were sent to. */
 public final class Letterbox {
-    private final ApiClient caught = ApiClient.of(URI.create(Suite.get().mailUrl()));
+    private final ApiClient caught = ApiClient.of(Platform.mailUrl());
     private final Map<String, List<Letter>> letters = new HashMap<>();
     private int last;
 
