@@ -7,7 +7,6 @@ import com.rechain.dao.platform.domain.meeting.MeetingDetails;
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
 import com.rechain.dao.platform.domain.meeting.MeetingMotion;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
-import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
 import com.rechain.dao.platform.domain.meeting.MeetingText;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
@@ -18,7 +17,6 @@ import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.meeting.MeetingChange;
 import com.rechain.dao.proposal.meeting.MeetingLimits;
 import com.rechain.dao.proposal.meeting.Motions;
-import com.rechain.dao.proposal.meeting.Participant;
 import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.meeting.amendment.Amendments;
 import com.rechain.dao.proposal.proposal.content.VotingSystems;
@@ -32,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -66,14 +63,15 @@ public final class VoteOrder {
 
     /** Opens a vote in a live meeting; empty if the subject's last vote has no outcome yet. */
     public Optional<NewVote> open(Opening opening) {
-        requireAllowed(opening);
+        OpeningCheck check = new OpeningCheck(change, opening);
+        check.requireAllowed();
         Meeting meeting = change.meeting();
         List<MeetingVote> earlier = votesOn(meeting, opening.subjectId());
         if (!earlier.isEmpty() && earlier.getLast().outcome() == null) {
-            requireSame(opening, earlier.getLast());
+            check.requireSame(earlier.getLast());
             return Optional.empty();
         }
-        requireInOrder(opening);
+        check.requireInOrder();
         MeetingLimits.requireAtMost(MeetingLimits.VOTES, meeting.votes().size() + 1, "votes");
         VoteKind kind = kind(opening.kind(), earlier);
         MeetingMotion motion =
@@ -130,56 +128,6 @@ public final class VoteOrder {
             new Amendments(change).voted(amendment.get(), ended.outcome());
         } else if (second == null) {
             change.keepTextVersion();
-        }
-    }
-
-    private void requireAllowed(Opening opening) {
-        change.requireLive();
-        Meeting meeting = change.meeting();
-        Participant by = Participant.signedIn(opening.by());
-        Instant heldAt = opening.heldAt();
-        if (heldAt == null) {
-            by.requireChair(meeting);
-            change.requireState(MeetingState.NOTICED);
-            return;
-        }
-        by.requireOfficer(meeting);
-        if (opening.kind() == VoteKind.AGAIN) {
-            by.requireChair(meeting);
-        }
-        if (!meeting.details().paper()) {
-            throw Refusals.invalid(
-                    "heldAt",
-                    "paper",
-                    "The notice does not allow paper, so no vote can be entered afterwards.");
-        }
-        if (heldAt.isBefore(meeting.steps().getFirst().at()) || !heldAt.isBefore(change.now())) {
-            throw Refusals.invalid("heldAt", "held-at", "It must be between the notice and now.");
-        }
-    }
-
-    private static void requireSame(Opening repeated, MeetingVote running) {
-        Refusals.require(
-                Set.copyOf(repeated.excluded()).equals(Set.copyOf(running.excluded()))
-                        && Objects.equals(repeated.heldAt(), running.heldAt()),
-                ProposalProblem.VOTE_UNDECIDED,
-                "A vote on it, with other exclusions or another time, has no result yet.");
-    }
-
-    /** Officers note times to the minute. */
-    private void requireInOrder(Opening opening) {
-        Instant heldAt = opening.heldAt();
-        if (heldAt != null
-                && change.meeting()
-                        .itemOf(opening.subjectId())
-                        .orElseThrow()
-                        .allVotes()
-                        .filter(vote -> !MeetingVote.CANCELED.equals(vote.outcome()))
-                        .map(vote -> Objects.requireNonNullElse(vote.heldAt(), vote.openedAt()))
-                        .anyMatch(earlier ->
-                                heldAt.isBefore(earlier.truncatedTo(ChronoUnit.MINUTES)))) {
-            throw Refusals.invalid(
-                    "heldAt", "held-at", "It must not be before an earlier vote on this item.");
         }
     }
 

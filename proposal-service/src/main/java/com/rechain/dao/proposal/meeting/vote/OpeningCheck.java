@@ -1,0 +1,69 @@
+package com.rechain.dao.proposal.meeting.vote;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.meeting.MeetingVote.VoteKind;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi.Opening;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.MeetingChange;
+import com.rechain.dao.proposal.meeting.Participant;
+import com.rechain.dao.proposal.meeting.Refusals;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Set;
+
+/** Checks who may open a vote, and for which time. */
+record OpeningCheck(MeetingChange change, Opening opening) {
+
+    void requireAllowed() {
+        change.requireLive();
+        Meeting meeting = change.meeting();
+        Participant by = Participant.signedIn(opening.by());
+        Instant heldAt = opening.heldAt();
+        if (heldAt == null) {
+            by.requireChair(meeting);
+            change.requireState(MeetingState.NOTICED);
+            return;
+        }
+        by.requireOfficer(meeting);
+        if (opening.kind() == VoteKind.AGAIN) {
+            by.requireChair(meeting);
+        }
+        if (!meeting.details().paper()) {
+            throw Refusals.invalid(
+                    "heldAt",
+                    "paper",
+                    "The notice does not allow paper, so no vote can be entered afterwards.");
+        }
+        if (heldAt.isBefore(meeting.steps().getFirst().at()) || !heldAt.isBefore(change.now())) {
+            throw Refusals.invalid("heldAt", "held-at", "It must be between the notice and now.");
+        }
+    }
+
+    void requireSame(MeetingVote running) {
+        Refusals.require(
+                Set.copyOf(opening.excluded()).equals(Set.copyOf(running.excluded()))
+                        && Objects.equals(opening.heldAt(), running.heldAt()),
+                ProposalProblem.VOTE_UNDECIDED,
+                "A vote on it, with other exclusions or another time, has no result yet.");
+    }
+
+    /** Officers note times to the minute. */
+    void requireInOrder() {
+        Instant heldAt = opening.heldAt();
+        if (heldAt != null
+                && change.meeting()
+                        .itemOf(opening.subjectId())
+                        .orElseThrow()
+                        .allVotes()
+                        .filter(vote -> !MeetingVote.CANCELED.equals(vote.outcome()))
+                        .map(vote -> Objects.requireNonNullElse(vote.heldAt(), vote.openedAt()))
+                        .anyMatch(earlier ->
+                                heldAt.isBefore(earlier.truncatedTo(ChronoUnit.MINUTES)))) {
+            throw Refusals.invalid(
+                    "heldAt", "held-at", "It must not be before an earlier vote on this item.");
+        }
+    }
+}
