@@ -8,7 +8,6 @@ import com.rechain.dao.e2e.compose.ComposeStack;
 import com.rechain.dao.e2e.settings.ShippedPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.net.URI;
-import java.net.URL;
 import java.util.List;
 import java.util.Optional;
 
