@@ -3,6 +3,7 @@ package com.rechain.dao.notification.support;
 import com.rechain.dao.test.backing.SharedBacking;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
+import com.rechain.dao.test.fake.FakeMeeting;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -190,7 +191,41 @@ public final class Events {
                         .formatted(UUID.randomUUID(), link, kind, address, locale, at, inHours(1)));
     }
 
+    public void ofMeeting(String type, FakeMeeting meeting) {
+        send(PROPOSALS, type, meeting.id(), meeting.event());
+    }
+
+    public void meetingLinkUsed(UUID meetingId, UUID spaceId, UUID userId, boolean byLetter) {
+        send(
+                USERS,
+                "meeting.link-used.v1",
+                userId,
+"""
+{"meetingId":"%s","spaceId":"%s","userId":"%s","byLetter":%b,"usedAt":"%s"}\
+"""
+                        .formatted(meetingId, spaceId, userId, byLetter, now()));
+    }
+
+    /** A vote of a meeting in a hall was opened. */
+    public void publishedInMeeting(UUID id, UUID spaceId, UUID chairId) {
+        published(
+                id,
+                spaceId,
+                chairId,
+                "An item",
+                inHours(2),
+"""
+,"meeting":{"meetingId":"%1$s","itemId":"%1$s","amendmentId":null,"kind":"FIRST","form":"HALL","inNotice":true,"heldAt":null,"excluded":[]}\
+"""
+                        .formatted(UUID.randomUUID()));
+    }
+
     public UUID published(UUID id, UUID spaceId, UUID authorId, String title, Instant endsAt) {
+        return published(id, spaceId, authorId, title, endsAt, "");
+    }
+
+    private UUID published(
+            UUID id, UUID spaceId, UUID authorId, String title, Instant endsAt, String moreFields) {
         return send(
                 PROPOSALS,
                 "proposal.published.v1",
@@ -199,9 +234,18 @@ public final class Events {
                 {"proposalId":"%s","spaceId":"%s","number":7,"authorId":"%s","title":"%s","kind":"STANDARD","system":"basic",\
                 "choices":["For","Against"],"rules":{"system":"basic","quorum":{"base":"CAST","comparison":"GE","amount":"0"},\
                 "changeOfVote":"UNTIL_LAST","visibility":"PUBLIC_LIVE","ties":"DEFEAT"},"rulesHash":"%s","startsAt":"%s",\
-                "endsAt":"%s","publishedAt":"%s"}\
+                "endsAt":"%s","publishedAt":"%s"%s}\
                 """
-                        .formatted(id, spaceId, authorId, title, ZEROS, now(), endsAt, now()));
+                        .formatted(
+                                id,
+                                spaceId,
+                                authorId,
+                                title,
+                                ZEROS,
+                                now(),
+                                endsAt,
+                                now(),
+                                moreFields));
     }
 
     public UUID started(UUID id, UUID spaceId, Instant startedAt) {

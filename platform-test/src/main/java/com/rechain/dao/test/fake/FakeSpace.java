@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A space of {@link FakeUserService} with its members, their roles and their weights over time. */
 public final class FakeSpace {
@@ -30,10 +32,12 @@ public final class FakeSpace {
     // The ids are stored as text, because an electorate is ordered by the bytes of its user ids.
     private final ConcurrentNavigableMap<String, NavigableMap<Instant, BigInteger>> weights =
             new ConcurrentSkipListMap<>();
+    private final Set<String> addressless = ConcurrentHashMap.newKeySet();
     private final List<String> delegations = new CopyOnWriteArrayList<>();
     private final FakeInvitations invitations = new FakeInvitations(this);
 
     private final Map<String, String> orders = new ConcurrentHashMap<>();
+    private volatile int registerPage = 1_000;
     private volatile int orderStatus = 200;
     private volatile String refused = "";
     private volatile String closedReason = "null";
@@ -109,6 +113,59 @@ public final class FakeSpace {
     public void joinsAgain(UUID userId, Instant at) {
         roles.put(userId.toString(), "MEMBER");
         joinedAt.put(userId, at);
+    }
+
+    /** Makes a member one without an address, who cannot sign in. */
+    public void withoutAddress(UUID userId) {
+        addressless.add(userId.toString());
+    }
+
+    /** Sets how many members a page of the register has. */
+    public void registerPages(int size) {
+        registerPage = size;
+    }
+
+    /** A page of the register, or the members that the body names. */
+    Object register(FakeRequest request) throws IOException {
+        if (!request.body().isEmpty()) {
+            return request.texts("ids")
+                    .distinct()
+                    .filter(roles::containsKey)
+                    .map(this::entry)
+                    .toList();
+        }
+        List<String> rest =
+                roles.keySet().stream()
+                        .filter(one -> one.compareTo(request.query("after", "")) > 0)
+                        .sorted()
+                        .toList();
+        String next = rest.size() > registerPage ? rest.get(registerPage - 1) : null;
+        List<Entry> all =
+                Stream.concat(
+                                rest.stream().limit(registerPage).map(this::entry),
+                                next == null ? invitations.open() : Stream.empty())
+                        .toList();
+        return "{\"items\":%s,\"next\":%s,%s}"
+                .formatted(JSON.writeValueAsString(all), JSON.writeValueAsString(next), scale);
+    }
+
+    record Entry(
+            String id,
+            String name,
+            String weight,
+            boolean invited,
+            boolean signsIn,
+            boolean byMail) {}
+
+    private Entry entry(String userId) {
+        boolean hasAddress = !addressless.contains(userId);
+        return new Entry(
+                userId,
+                "user-" + userId.substring(24),
+                weightAt(userId, Instant.now()).toString(),
+                false,
+                hasAddress,
+                hasAddress);
     }
 
     String delegations() {

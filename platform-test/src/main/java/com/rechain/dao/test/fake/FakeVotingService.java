@@ -15,6 +15,7 @@ public final class FakeVotingService extends FakeService {
 
     FakeVotingService(String secret) {
         super("votes", secret);
+        on("POST /internal/v1/meetings/*/(ballots)", request -> answerOr(request, List.of()));
         on(
                 "GET /internal/v1/proposals/*/(result|turnout|voters)",
                 request -> answerOr(request, NOT_FOUND));
@@ -26,7 +27,7 @@ public final class FakeVotingService extends FakeService {
                 request -> answerOr(request, missingAmong(request)));
     }
 
-    /** Sets the answer of a proposal's internal route, such as {@code result}. */
+    /** Sets the answer of a proposal's or a meeting's internal route, such as {@code result}. */
     public void answer(UUID proposalId, String route, String json) {
         answers.put(proposalId + route, json);
     }

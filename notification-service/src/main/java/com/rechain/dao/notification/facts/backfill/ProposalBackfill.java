@@ -7,6 +7,7 @@ import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.ReminderTime;
 import com.rechain.dao.notification.facts.copy.VotePhase;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.VoteResponse;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -87,7 +88,9 @@ public class ProposalBackfill {
                 over ? VotePhase.OVER : startedAt == null ? VotePhase.PUBLISHED : VotePhase.OPEN;
         Instant remindAt =
                 startedAt == null ? null : ReminderTime.of(startedAt, vote.endsAt(), startedAt);
-        boolean reminds = phase == VotePhase.OPEN && !isBefore(remindAt, installedAt);
+        MeetingPart meeting = vote.meeting();
+        boolean reminds =
+                meeting == null && phase == VotePhase.OPEN && !isBefore(remindAt, installedAt);
         return new EarlierProposal(
                 new KnownProposal(
                         vote.proposalId(),
@@ -97,7 +100,8 @@ public class ProposalBackfill {
                         vote.title(),
                         phase,
                         startedAt,
-                        vote.endsAt()),
+                        vote.endsAt(),
+                        meeting == null ? null : meeting.form()),
                 reminds ? remindAt : null);
     }
 

@@ -3,11 +3,13 @@ package com.rechain.dao.notification.facts.client;
 import com.rechain.dao.notification.NotificationProblem;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.domain.space.SpaceLookup;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.problem.Problem;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Decides whether a user is an admin or owner of a space, as user-service says. */
 @ApplicationScoped
@@ -26,8 +28,18 @@ public class AdminCheck {
      */
     public Optional<Problem> refusal(
             UUID spaceId, UUID userId, Problem forbidden, Problem notFound) {
+        return refusal(spaceId, userId, SpaceRole::isOwnerOrAdmin, forbidden, notFound);
+    }
+
+    /** The same for other roles. */
+    public Optional<Problem> refusal(
+            UUID spaceId,
+            UUID userId,
+            Predicate<SpaceRole> allowed,
+            Problem forbidden,
+            Problem notFound) {
         return switch (users.membership(spaceId, userId)) {
-            case Membership.Member member when member.role().isOwnerOrAdmin() -> Optional.empty();
+            case Membership.Member member when allowed.test(member.role()) -> Optional.empty();
             case Membership.Member _ -> Optional.of(forbidden);
             case Membership.NotMember _ -> Optional.of(stranger(spaceId, forbidden, notFound));
             case Membership.Unknown _ -> Optional.of(NotificationProblem.membershipUnknown());

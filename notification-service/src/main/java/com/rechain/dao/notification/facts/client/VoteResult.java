@@ -31,6 +31,7 @@ public record VoteResult(
      * @param represented how many had a delegate vote for them; null unless the quorum counts them
      * @param proxyBallots the ballots of proxies who are not among the voters
      * @param withdrawn the numbers of the candidates who have withdrawn
+     * @param present null unless it is a vote of a meeting
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Eligible(
@@ -38,7 +39,12 @@ public record VoteResult(
             String weight,
             @Nullable String represented,
             @Nullable String proxyBallots,
-            @Nullable List<Integer> withdrawn) {}
+            @Nullable List<Integer> withdrawn,
+            @Nullable Present present) {}
+
+    /** The voters who were present or represented. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Present(String voters) {}
 
     /**
      * The majority: {@code measured} of {@code whole} is compared with the fraction of the rule.

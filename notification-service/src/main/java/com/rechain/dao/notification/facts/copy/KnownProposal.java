@@ -1,5 +1,6 @@
 package com.rechain.dao.notification.facts.copy;
 
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A published proposal.
  *
  * @param startedAt when voting began; null before that
+ * @param meetingForm null unless it is a vote of a meeting
  */
 public record KnownProposal(
         UUID id,
@@ -17,7 +19,14 @@ public record KnownProposal(
         String title,
         VotePhase phase,
         @Nullable Instant startedAt,
-        Instant endsAt) {
+        Instant endsAt,
+        @Nullable MeetingForm meetingForm) {
+
+    /** Whether the mails of a meeting take the place of its own. */
+    public boolean isOfMeeting() {
+        return meetingForm != null;
+    }
+
     /** Whether people can vote at {@code now}. */
     public boolean isOpenAt(Instant now) {
         return phase == VotePhase.OPEN && now.isBefore(endsAt);

@@ -2,6 +2,7 @@ package com.rechain.dao.notification.facts.copy;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
@@ -25,18 +26,18 @@ import org.jspecify.annotations.Nullable;
 public class Proposals {
 
     private static final String COLUMNS =
-            "SELECT id, space_id, author_id, number, title, phase, started_at, ends_at FROM proposal ";
+            "SELECT id, space_id, author_id, number, title, phase, started_at, ends_at, meeting_form FROM proposal ";
     private static final String ADD =
             """
-            INSERT IGNORE INTO proposal (id, space_id, author_id, number, title, phase, ends_at)
-            VALUES (?, ?, ?, ?, ?, 'PUBLISHED', ?)\
+            INSERT IGNORE INTO proposal (id, space_id, author_id, number, title, phase, ends_at, meeting_form)
+            VALUES (?, ?, ?, ?, ?, 'PUBLISHED', ?, ?)\
             """;
     private static final String ADD_EARLIER =
             """
-            INSERT IGNORE INTO proposal (id, space_id, author_id, number, title, phase, started_at, ends_at, remind_at)
+            INSERT IGNORE INTO proposal (id, space_id, author_id, number, title, phase, started_at, ends_at, remind_at, meeting_form)
             VALUES \
             """;
-    private static final String EARLIER_VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String EARLIER_VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final String OPEN =
             """
             UPDATE proposal SET phase = 'OPEN', started_at = ?, remind_at = ?
@@ -71,8 +72,14 @@ public class Proposals {
 
     /** Stores a proposal that was just published. */
     public void add(
-            UUID id, UUID spaceId, UUID authorId, long number, String title, Instant endsAt) {
-        update(ADD, id, spaceId, authorId, number, title, endsAt);
+            UUID id,
+            UUID spaceId,
+            UUID authorId,
+            long number,
+            String title,
+            Instant endsAt,
+            @Nullable MeetingForm meetingForm) {
+        update(ADD, id, spaceId, authorId, number, title, endsAt, meetingForm);
     }
 
     /** Adds proposals that are older than this service. Known proposals stay as they are. */
@@ -87,7 +94,7 @@ public class Proposals {
             insert.add(separator)
                     .add(EARLIER_VALUES, one.id(), one.spaceId(), one.authorId(), one.number())
                     .with(one.title(), one.phase(), one.startedAt(), one.endsAt())
-                    .with(earlier.remindAt());
+                    .with(earlier.remindAt(), one.meetingForm());
             separator = ", ";
         }
         primary.call(insert::update);
@@ -98,7 +105,9 @@ public class Proposals {
         update(
                 OPEN,
                 startedAt,
-                ReminderTime.first(startedAt, proposal.endsAt(), now),
+                proposal.isOfMeeting()
+                        ? null
+                        : ReminderTime.first(startedAt, proposal.endsAt(), now),
                 proposal.id());
     }
 
@@ -192,6 +201,7 @@ public class Proposals {
     }
 
     private static KnownProposal proposal(ResultSet row) throws SQLException {
+        String form = row.getString("meeting_form");
         return new KnownProposal(
                 Columns.id(row, "id"),
                 Columns.id(row, "space_id"),
@@ -200,7 +210,8 @@ public class Proposals {
                 row.getString("title"),
                 VotePhase.valueOf(row.getString("phase")),
                 Columns.instantOrNull(row, "started_at"),
-                Columns.instant(row, "ends_at"));
+                Columns.instant(row, "ends_at"),
+                form == null ? null : MeetingForm.valueOf(form));
     }
 
     private void update(String sql, @Nullable Object... parameters) {

@@ -48,6 +48,21 @@ public class Contacts {
         }
     }
 
+    /** The paths of personal links to a meeting, by account. People who get none are missing. */
+    public Map<UUID, String> meetingLinks(UUID spaceId, UUID meetingId, List<UUID> accountIds) {
+        Map<UUID, String> paths = new HashMap<>();
+        BulkCalls.of(
+                        accountIds,
+                        some ->
+                                users.meetingLinks(
+                                                new PeopleApi.MeetingLinksRequest(
+                                                        spaceId, meetingId, some))
+                                        .paths()
+                                        .entrySet())
+                .forEach(found -> paths.put(found.getKey(), found.getValue()));
+        return paths;
+    }
+
     /** Each of these links, by id. */
     public Map<UUID, MailLink> links(Collection<UUID> ids) {
         Map<UUID, MailLink> links = new HashMap<>();

@@ -1,7 +1,6 @@
 package com.rechain.dao.notification.mail.check;
 
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,8 +23,8 @@ public final class BatchLookup<T> implements Supplier<T> {
         return new BatchLookup<>(lookup);
     }
 
-    public static <T> Function<UUID, T> byId(Function<UUID, T> lookup) {
-        Map<UUID, Supplier<T>> lookups = new ConcurrentHashMap<>();
+    public static <K, T> Function<K, T> byId(Function<K, T> lookup) {
+        Map<K, Supplier<T>> lookups = new ConcurrentHashMap<>();
         return id -> lookups.computeIfAbsent(id, _ -> once(() -> lookup.apply(id))).get();
     }
 

@@ -118,10 +118,10 @@ public class InviteeMailCheck {
 
     /** An operator's own front end gets the plain link of the invitation. */
     private String path(MailLink.Open link, UUID proposalId) {
-        String token = link.path().substring(link.path().lastIndexOf('/') + 1);
+
         return config.proposalPath().isPresent()
                 ? link.path()
-                : "/link?proposal=" + proposalId + "#" + token;
+                : link.leadingTo("proposal", proposalId);
     }
 
     private static UUID proposalId(ClaimedMail mail) {

@@ -30,7 +30,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 public class InvitationMailReports {
 
     /** Shorter delays are not reported. */
-    private static final int DELAYED_AFTER_TRIES = 3;
+    static final int DELAYED_AFTER_TRIES = 3;
 
     private static final String ADD = "INSERT IGNORE INTO invitation_mail_report (state, link_id) ";
     // An invitation by address has a mail of its own. That of an account is a notification.

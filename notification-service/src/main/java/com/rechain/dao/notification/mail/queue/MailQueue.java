@@ -33,6 +33,7 @@ public class MailQueue {
     private final MailRows rows;
     private final MailRateLimit gate;
     private final InvitationMailReports reports;
+    private final MeetingMails meetings;
     private final MailConfig config;
     private final MeterRegistry metrics;
     private final Clock clock;
@@ -45,6 +46,7 @@ public class MailQueue {
             MailRows rows,
             MailRateLimit gate,
             InvitationMailReports reports,
+            MeetingMails meetings,
             MailConfig config,
             MeterRegistry metrics,
             Clock clock) {
@@ -52,6 +54,7 @@ public class MailQueue {
         this.rows = rows;
         this.gate = gate;
         this.reports = reports;
+        this.meetings = meetings;
         this.config = config;
         this.metrics = metrics;
         this.clock = clock;
@@ -131,6 +134,7 @@ public class MailQueue {
                                             .toList();
                             rows.store(connection, outcomes, now);
                             reports.add(connection, outcomes);
+                            meetings.record(connection, outcomes, now);
                             reports.addPaused(connection, verdict.failures(), now);
                             return outcomes;
                         })

@@ -24,9 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Writes instants as people read them: in their language and time zone. */
 @ApplicationScoped
 class LocalTimes {
-    private static final Map<Language, DateTimeFormatter> FORMATS =
-            Stream.of(Language.values())
-                    .collect(Collectors.toMap(language -> language, LocalTimes::format));
+    private static final Map<Language, DateTimeFormatter> FORMATS = formats("EEEEMMMMd");
+    private static final Map<Language, DateTimeFormatter> WITH_YEAR = formats("yEEEEMMMMd");
     private static final DateTimeFormatter ABBREVIATION =
             DateTimeFormatter.ofPattern("zzz", Locale.ROOT);
     private static final ZoneId DEFAULT = ZoneId.of("UTC");
@@ -43,8 +42,21 @@ class LocalTimes {
      * @param timeZone a time zone that the reader knows; UTC if it is null or unknown
      */
     String text(Instant instant, Language language, @Nullable String timeZone) {
+        return text(FORMATS, instant, language, timeZone);
+    }
+
+    /** The same with the year, for mails that are kept as records. */
+    String withYear(Instant instant, Language language, @Nullable String timeZone) {
+        return text(WITH_YEAR, instant, language, timeZone);
+    }
+
+    private String text(
+            Map<Language, DateTimeFormatter> formats,
+            Instant instant,
+            Language language,
+            @Nullable String timeZone) {
         ZonedDateTime time = instant.atZone(zone(timeZone));
-        return Objects.requireNonNull(FORMATS.get(language)).format(time)
+        return Objects.requireNonNull(formats.get(language)).format(time)
                 + " ("
                 + zoneName(time, language)
                 + ")";
@@ -56,11 +68,17 @@ class LocalTimes {
                 .format(new Measure(count, MeasureUnit.MINUTE));
     }
 
-    /** Weekday, day, month and time. The year is that of the mail, or the next. */
-    private static DateTimeFormatter format(Language language) {
+    private static Map<Language, DateTimeFormatter> formats(String dateSkeleton) {
+        return Stream.of(Language.values())
+                .collect(
+                        Collectors.toMap(
+                                language -> language, language -> format(language, dateSkeleton)));
+    }
+
+    private static DateTimeFormatter format(Language language, String dateSkeleton) {
         DateTimePatternGenerator patterns = DateTimePatternGenerator.getInstance(language.locale());
         return DateTimeFormatter.ofPattern(
-                patterns.getBestPattern("EEEEMMMMd")
+                patterns.getBestPattern(dateSkeleton)
                         + (language.isRightToLeft() ? "، " : ", ")
                         + patterns.getBestPattern("jm"),
                 language.locale());

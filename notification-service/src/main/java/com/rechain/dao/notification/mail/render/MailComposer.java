@@ -5,6 +5,7 @@ import com.rechain.dao.notification.mail.check.PresentFacts;
 import com.rechain.dao.notification.mail.check.PresentFactsReader;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.InviteeMails;
+import com.rechain.dao.notification.mail.queue.MeetingMails;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ public class MailComposer {
     private final BallotMailComposer ballots;
     private final RequestedMailComposer requested;
     private final InviteeMailComposer invitees;
+    private final MeetingMailComposer meetings;
 
     MailComposer(
             MailFactsReader facts,
@@ -26,13 +28,15 @@ public class MailComposer {
             NotificationMailComposer notifications,
             BallotMailComposer ballots,
             RequestedMailComposer requested,
-            InviteeMailComposer invitees) {
+            InviteeMailComposer invitees,
+            MeetingMailComposer meetings) {
         this.facts = facts;
         this.present = present;
         this.notifications = notifications;
         this.ballots = ballots;
         this.requested = requested;
         this.invitees = invitees;
+        this.meetings = meetings;
     }
 
     /**
@@ -52,7 +56,12 @@ public class MailComposer {
                 ballots.writerOf(mails.stream().filter(ClaimedMail::confirmsBallot).toList());
         Function<ClaimedMail, ComposeOutcome> invitee =
                 invitees.writerOf(mails.stream().filter(InviteeMails::isOne).toList());
+        Function<ClaimedMail, ComposeOutcome> meeting =
+                meetings.writerOf(mails.stream().filter(MeetingMails::isOne).toList());
         return mail -> {
+            if (MeetingMails.isOne(mail)) {
+                return meeting.apply(mail);
+            }
             if (InviteeMails.isOne(mail)) {
                 return invitee.apply(mail);
             }

@@ -38,10 +38,16 @@ record MailContent(
             String title,
             String heading,
             List<String> lead,
-            Link button,
+            @Nullable Link button,
             List<String> details,
             List<ScoreLine> scores,
             List<String> notes) {
+        /** A further part of a mail whose first item has the title and the button. */
+        static Item section(
+                String heading, List<String> lead, List<String> details, List<ScoreLine> scores) {
+            return new Item("", heading, lead, null, details, scores, List.of());
+        }
+
         /** This item with the name of its space, for a summary of several spaces. */
         Item in(@Nullable String space) {
             if (space == null) {
@@ -64,9 +70,9 @@ record MailContent(
                     "lead",
                     lead,
                     "button",
-                    button.text(),
+                    button == null ? "" : button.text(),
                     "url",
-                    button.url(),
+                    button == null ? "" : button.url(),
                     "details",
                     details,
                     "scores",

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param senderPrefix stands before the name of the sender, as in "Harbour via"; may be empty
  * @param unsubscribeUrl the page to unsubscribe from such mails; null if a person has to get them
+ * @param calendar an iCalendar object to attach
  */
 public record RenderedMail(
         String address,
@@ -14,4 +15,20 @@ public record RenderedMail(
         String subject,
         String text,
         String html,
-        @Nullable String unsubscribeUrl) {}
+        @Nullable String unsubscribeUrl,
+        @Nullable String calendar) {
+
+    public RenderedMail(
+            String address,
+            String senderPrefix,
+            String subject,
+            String text,
+            String html,
+            @Nullable String unsubscribeUrl) {
+        this(address, senderPrefix, subject, text, html, unsubscribeUrl, null);
+    }
+
+    public RenderedMail withCalendar(@Nullable String entry) {
+        return new RenderedMail(address, senderPrefix, subject, text, html, unsubscribeUrl, entry);
+    }
+}

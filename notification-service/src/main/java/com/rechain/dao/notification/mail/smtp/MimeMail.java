@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +40,10 @@ record MimeMail(
     /** Quoted-printable text never contains {@code =_}. */
     private static final String BOUNDARY = "=_alternative";
 
+    private static final String OUTER_BOUNDARY = "=_mixed";
+    private static final String TEXTS = "multipart/alternative; boundary=\"" + BOUNDARY + "\"";
+    private static final String MIXED = "multipart/mixed; boundary=\"" + OUTER_BOUNDARY + "\"";
+
     /** The header fields, encoded but not folded. */
     Map<String, String> headers() {
         Map<String, String> headers = new LinkedHashMap<>();
@@ -55,7 +60,7 @@ record MimeMail(
             headers.put("List-Unsubscribe-Post", "List-Unsubscribe=One-Click");
         }
         headers.put("MIME-Version", "1.0");
-        headers.put("Content-Type", "multipart/alternative; boundary=\"" + BOUNDARY + "\"");
+        headers.put("Content-Type", rendered.calendar() == null ? TEXTS : MIXED);
         return headers;
     }
 
@@ -63,10 +68,27 @@ record MimeMail(
     byte[] source() {
         ByteArrayOutputStream source = new ByteArrayOutputStream();
         headers().forEach((name, value) -> line(source, field(name, value)));
+        String calendar = rendered.calendar();
+        if (calendar != null) {
+            line(source, "\r\n--" + OUTER_BOUNDARY);
+            line(source, "Content-Type: " + TEXTS);
+        }
         part(source, "text/plain", rendered.text());
         part(source, "text/html", rendered.html());
         line(source, "\r\n--" + BOUNDARY + "--");
+        if (calendar != null) {
+            attach(source, calendar);
+        }
         return source.toByteArray();
+    }
+
+    private static void attach(ByteArrayOutputStream source, String calendar) {
+        line(source, "\r\n--" + OUTER_BOUNDARY);
+        line(source, "Content-Type: text/calendar; charset=UTF-8");
+        line(source, "Content-Disposition: attachment; filename=\"meeting.ics\"");
+        line(source, "Content-Transfer-Encoding: base64\r\n");
+        line(source, Base64.getMimeEncoder().encodeToString(calendar.getBytes(UTF_8)));
+        line(source, "--" + OUTER_BOUNDARY + "--");
     }
 
     private static String field(String name, String value) {

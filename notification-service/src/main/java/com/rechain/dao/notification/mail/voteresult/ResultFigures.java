@@ -26,8 +26,11 @@ record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, La
                 Long.parseLong(cast.ballots())
                         - Long.parseLong(Objects.requireNonNullElse(all.proxyBallots(), "0"));
         String represented = Objects.requireNonNullElse(all.represented(), "0");
+        VoteResult.Present present = all.present();
         Map<String, String> values =
                 Map.of(
+                        "present",
+                        present == null ? "" : number(present.voters(), WeightScale.PLAIN),
                         "ballots",
                         number(Long.toString(inPerson), WeightScale.PLAIN),
                         "voters",
@@ -40,8 +43,9 @@ record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, La
                         number(all.weight(), weights),
                         "unit",
                         Objects.requireNonNullElse(weights.unit(), ""));
-        List<String> keys = new ArrayList<>(List.of("result.turnout"));
-        if (!represented.equals("0")) {
+        List<String> keys =
+                new ArrayList<>(List.of(present == null ? "result.turnout" : "result.present"));
+        if (present == null && !represented.equals("0")) {
             keys.add("result.represented");
         }
         if (!isOneEach(cast.weight(), cast.ballots()) || !isOneEach(all.weight(), all.voters())) {

@@ -58,6 +58,9 @@ public class Reminders {
      */
     @Transactional
     public RemindOutcome remindNow(KnownProposal proposal, UUID adminId) {
+        if (proposal.isOfMeeting()) {
+            return new RemindOutcome.OfMeeting();
+        }
         Instant now = clock.instant();
         if (!proposal.isOpenAt(now)) {
             return new RemindOutcome.NotOpen();

@@ -17,6 +17,7 @@ import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
 import com.rechain.dao.platform.background.event.PoisonEventException;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
@@ -85,7 +86,8 @@ public class ProposalEventHandler implements EventHandler {
             @Nullable String reason,
             @Nullable UUID canceledBy,
             @Nullable UUID vetoedBy,
-            @Nullable String detail) {}
+            @Nullable String detail,
+            @Nullable MeetingPart meeting) {}
 
     @Override
     public Set<String> types() {
@@ -118,13 +120,15 @@ public class ProposalEventHandler implements EventHandler {
     }
 
     private void add(ProposalFacts facts) {
+        MeetingPart meeting = facts.meeting();
         proposals.add(
                 required(facts.proposalId(), "proposalId"),
                 required(facts.spaceId(), "spaceId"),
                 required(facts.authorId(), "authorId"),
                 required(facts.number(), "number"),
                 required(facts.title(), "title"),
-                required(facts.endsAt(), "endsAt"));
+                required(facts.endsAt(), "endsAt"),
+                meeting == null ? null : meeting.form());
     }
 
     @Override
@@ -153,6 +157,9 @@ public class ProposalEventHandler implements EventHandler {
             }
             case CANCELED -> {
                 proposals.close(proposal.id());
+                if (proposal.isOfMeeting()) {
+                    return;
+                }
                 if (proposal.phase() == VotePhase.OPEN) {
                     announce(proposal, NotificationKind.RESULT, Variant.CANCELED);
                 }
@@ -179,6 +186,9 @@ public class ProposalEventHandler implements EventHandler {
 
     private void announce(
             KnownProposal proposal, NotificationKind kind, @Nullable Variant variant) {
+        if (proposal.isOfMeeting()) {
+            return;
+        }
         announcements.add(
                 NotificationEvent.ofProposal(kind, proposal.id(), proposal.spaceId(), proposal.id())
                         .of(variant));

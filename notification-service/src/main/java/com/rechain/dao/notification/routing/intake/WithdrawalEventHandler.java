@@ -11,6 +11,7 @@ import com.rechain.dao.notification.routing.announcement.Announcements;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -52,6 +53,9 @@ public class WithdrawalEventHandler implements EventHandler {
         proposals
                 .find(required(facts.proposalId(), "proposalId"))
                 .filter(proposal -> hadBegun(proposal, at))
+                // In a live meeting, the chair tells the voters.
+                .filter(proposal ->
+                        !proposal.isOfMeeting() || proposal.meetingForm() == MeetingForm.POSTAL)
                 .ifPresent(proposal -> announcements.add(news(proposal, facts)));
     }
 

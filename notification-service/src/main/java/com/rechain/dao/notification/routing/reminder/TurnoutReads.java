@@ -85,7 +85,7 @@ class TurnoutReads {
                 turnout.totalWeight(),
                 turnout.castWeight(),
                 last.orElse(null),
-                proposal.isOpenAt(next) ? next : null);
+                proposal.isOpenAt(next) && !proposal.isOfMeeting() ? next : null);
     }
 
     private MissingVoterPage named(RecipientPage page, boolean withAddresses) {

@@ -121,7 +121,7 @@ public class TurnoutResource {
             description =
                     "For admins and owners, at the earliest four hours after the last reminder. People are told as they have chosen for VOTE_ENDS_SOON.")
     @APIResponse(responseCode = "202", description = "They will be reminded at once")
-    @Problems("state-conflict: voting is not open")
+    @Problems("state-conflict: voting is not open, or the vote belongs to a meeting")
     @Problems("too-many-requests: the last reminder was less than four hours ago")
     public Response remind(@PathParam("id") UUID proposalId) {
         return asAdmin(
@@ -161,6 +161,10 @@ public class TurnoutResource {
                     ProblemResponses.of(
                             PlatformProblem.STATE_CONFLICT.with(
                                     "People can be reminded only while voting is open."));
+            case RemindOutcome.OfMeeting _ ->
+                    ProblemResponses.of(
+                            PlatformProblem.STATE_CONFLICT.with(
+                                    "The votes of a meeting have no reminders of their own."));
             case RemindOutcome.TooSoon(Duration wait) ->
                     ProblemResponses.of(
                             PlatformProblem.TOO_MANY_REQUESTS

@@ -24,6 +24,8 @@ class MailsAndSettings implements PersonalData {
             SELECT id, kind, address, state, created_at, ended_at FROM mail
             WHERE account_id = ? AND id > ? ORDER BY id LIMIT 1000\
             """;
+    private static final String NOTICES =
+            "SELECT meeting_id, state, changed_at FROM meeting_notice WHERE recipient_id = ? AND meeting_id > ? ORDER BY meeting_id LIMIT 1000";
     // An address can contain a secret that another admin has set since.
     private static final String WEBHOOKS =
             """
@@ -48,6 +50,9 @@ class MailsAndSettings implements PersonalData {
             Instant createdAt,
             @Nullable Instant endedAt) {}
 
+    /** The fate of the person's notice of a meeting. */
+    record OwnNotice(UUID meetingId, String state, Instant changedAt) {}
+
     /** A webhook. Its URL is null if the person does not manage the space any more. */
     record OwnWebhook(
             UUID id,
@@ -63,6 +68,9 @@ class MailsAndSettings implements PersonalData {
         document.value("preferences", chosen.items());
         document.value("summaryHour", chosen.summaryHour());
         document.list("mails", mails(personId));
+        document.list(
+                "meetingNotices",
+                PageQuery.byId(NOTICES, personId, OwnNotice::meetingId, MailsAndSettings::notice));
         document.list("webhooks", webhooks(personId));
     }
 
@@ -72,6 +80,10 @@ class MailsAndSettings implements PersonalData {
 
     private static PageQuery<OwnWebhook> webhooks(UUID personId) {
         return PageQuery.byId(WEBHOOKS, personId, OwnWebhook::id, MailsAndSettings::webhook);
+    }
+
+    private static OwnNotice notice(ResultSet row) throws SQLException {
+        return new OwnNotice(Columns.id(row, 1), row.getString(2), Columns.instant(row, 3));
     }
 
     private static OwnMail mail(ResultSet row) throws SQLException {

@@ -73,7 +73,8 @@ class ProposalBackfillTest {
                         startedAt,
                         endsAt,
                         concludedAt,
-                        canceledAt),
+                        canceledAt,
+                        null),
                 INSTALLED);
     }
 }

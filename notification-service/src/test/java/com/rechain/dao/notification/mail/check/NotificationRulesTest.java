@@ -134,7 +134,8 @@ class NotificationRulesTest {
                         "New oars",
                         VotePhase.OPEN,
                         NOW,
-                        is.contains("over") ? NOW : NOW.plusSeconds(1));
+                        is.contains("over") ? NOW : NOW.plusSeconds(1),
+                        null);
         CommentState comment =
                 new CommentState(
                         COMMENT,

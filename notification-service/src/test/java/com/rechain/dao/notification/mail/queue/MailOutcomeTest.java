@@ -3,6 +3,7 @@ package com.rechain.dao.notification.mail.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.notification.mail.meeting.NoticeState;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.test.fake.TestSettings;
 import java.time.Duration;
@@ -78,6 +79,28 @@ class MailOutcomeTest {
         assertThat(InvitationMailReports.state(outcome(failure, day), true)).isEmpty();
         assertThat(InvitationMailReports.state(outcome(new SendResult.Sent(), day), true))
                 .isEmpty();
+    }
+
+    @Test
+    void aNoticeCountsAsUndeliveredAfterThreeTriesOrForGood() {
+        SendResult failure = new SendResult.Delayed("Mailbox full");
+        Instant later = NOW.plus(Duration.ofDays(1));
+
+        assertThat(MeetingMails.state(outcome(failure, 2, later, null), true)).isEmpty();
+        assertThat(
+                        MeetingMails.state(
+                                outcome(new SendResult.Paused("535", false), 3, later, null), true))
+                .isEmpty();
+        assertThat(MeetingMails.state(outcome(failure, 3, later, null), true))
+                .contains(NoticeState.DELAYED);
+        assertThat(MeetingMails.state(outcome(failure, Duration.ZERO), true))
+                .contains(NoticeState.GIVEN_UP);
+        assertThat(MeetingMails.state(outcome(new SendResult.Refused("550"), 1, later, null), true))
+                .contains(NoticeState.REFUSED);
+        assertThat(
+                        MeetingMails.state(
+                                outcome(new SendResult.Dropped("Off"), 1, later, null), false))
+                .contains(NoticeState.TURNED_OFF);
     }
 
     /** After the first try of a mail whose link is valid for this long. */

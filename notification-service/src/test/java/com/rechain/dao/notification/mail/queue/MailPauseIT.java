@@ -42,6 +42,7 @@ class MailPauseIT {
     @Inject MailRows rows;
     @Inject MailRateLimit gate;
     @Inject InvitationMailReports reports;
+    @Inject MeetingMails meetings;
     @Inject MailConfig config;
 
     @AfterEach
@@ -225,7 +226,8 @@ class MailPauseIT {
     private double pausedGauge() {
         MeterRegistry metrics = new SimpleMeterRegistry();
         MailQueue other =
-                new MailQueue(primary, rows, gate, reports, config, metrics, Clock.systemUTC());
+                new MailQueue(
+                        primary, rows, gate, reports, meetings, config, metrics, Clock.systemUTC());
         other.measure();
         double value = metrics.get("dao.mail.paused").gauge().value();
         Reference.reachabilityFence(other);

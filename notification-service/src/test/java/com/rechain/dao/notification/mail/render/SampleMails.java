@@ -7,6 +7,10 @@ import com.rechain.dao.notification.facts.copy.SpaceName;
 import com.rechain.dao.notification.facts.copy.VotePhase;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.notification.mail.check.MeetingReader;
+import com.rechain.dao.notification.mail.meeting.MeetingFacts;
+import com.rechain.dao.notification.mail.meeting.MeetingMail;
+import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.phrase.Templates;
@@ -31,12 +35,12 @@ import java.util.UUID;
 /** Writes the most sent mails about one motion, without servers. */
 final class SampleMails {
     static final String SPACE = "Harbour Housing Cooperative";
-    private static final UUID ID = new UUID(1, 1);
+    static final UUID ID = new UUID(1, 1);
     private static final Instant END = Instant.parse("2026-12-24T17:00:00Z");
     private static final KnownProposal ROOF =
             new KnownProposal(
-                    ID, ID, ID, 1, "Repair the roof this summer", VotePhase.OPEN, END, END);
-    private static final String RESULT =
+                    ID, ID, ID, 1, "Repair the roof this summer", VotePhase.OPEN, END, END, null);
+    static final String RESULT =
             """
             {"decidedBy":"APPROVAL","result":{"system":"basic","outcome":"SUCCEEDED","winners":[1],"tied":[],
             "eligible":{"voters":"40","weight":"40"},"cast":{"ballots":"31","weight":"31"},
@@ -94,6 +98,18 @@ final class SampleMails {
                 language,
                 content,
                 kind.equals("BALLOT") ? null : "https://dao.example/unsubscribe");
+    }
+
+    RenderedMail ofMeeting(MeetingMailKind kind, MeetingFacts facts, boolean signsIn) {
+        MailContent content =
+                new MeetingMailText(
+                                phrases,
+                                times,
+                                buttons,
+                                facts,
+                                new MeetingReader(reader, signsIn, null))
+                        .content(new MeetingMail(kind, ID, ID, false, END), "/personal");
+        return renderer.write(reader.address(), language, content, null);
     }
 
     private static NotificationEvent event(NotificationKind kind) {

@@ -8,6 +8,7 @@ import com.rechain.dao.notification.support.SmtpServer;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,23 @@ class MailEncodingIT {
         Multipart parts = (Multipart) mail.getContent();
         assertThat(parts.getBodyPart(0).getContent()).isEqualTo(text.replace("\n", "\r\n"));
         assertThat(parts.getBodyPart(1).getContent()).isEqualTo("<p>" + words + "</p>");
+    }
+
+    @Test
+    void aCalendarEntryIsAttachedByteForByte() throws Exception {
+        String entry =
+                "BEGIN:VCALENDAR\r\nSUMMARY:" + "جمعية ü ".repeat(20) + "\r\n--=_mixed--\r\n";
+
+        sender.send(new RenderedMail(ADA, "", "Notice", "--=_mixed", "<p>ü</p>", null, entry));
+
+        Multipart parts = (Multipart) server.receivedFor(ADA).getFirst().getContent();
+        Multipart texts = (Multipart) parts.getBodyPart(0).getContent();
+        assertThat(parts.getCount()).isEqualTo(2);
+        assertThat(texts.getBodyPart(0).getContent()).isEqualTo("--=_mixed");
+        assertThat(texts.getBodyPart(1).getContent()).isEqualTo("<p>ü</p>");
+        assertThat(parts.getBodyPart(1).getFileName()).isEqualTo("meeting.ics");
+        assertThat(parts.getBodyPart(1).getInputStream())
+                .hasBinaryContent(entry.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test

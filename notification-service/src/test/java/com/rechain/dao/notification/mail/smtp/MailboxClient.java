@@ -7,6 +7,7 @@ import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.Mailer;
 import io.quarkus.test.Mock;
 import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Puts the mails of tests into {@code MockMailbox}, unless a test has an SMTP server. */
@@ -38,6 +39,12 @@ class MailboxClient extends SmtpClient {
                         .setHtml(rendered.html())
                         .setFrom(mail.fromField());
         mail.headers().forEach(copy::addHeader);
+        if (rendered.calendar() != null) {
+            copy.addAttachment(
+                    "meeting.ics",
+                    rendered.calendar().getBytes(StandardCharsets.UTF_8),
+                    "text/calendar");
+        }
         // The mailbox is not thread-safe.
         synchronized (this) {
             mailbox.send(copy);

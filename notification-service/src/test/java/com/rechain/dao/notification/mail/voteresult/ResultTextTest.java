@@ -110,7 +110,7 @@ class ResultTextTest {
                 new VoteResult(
                         "basic",
                         "SUCCEEDED",
-                        new VoteResult.Eligible("2", all, null, null, null),
+                        new VoteResult.Eligible("2", all, null, null, null, null),
                         new VoteResult.Cast("1", cast),
                         List.of(new VoteResult.Score(1, "Ja", cast)),
                         List.of(1),

@@ -222,7 +222,8 @@ class VoteNewsIT {
                                 "",
                                 VotePhase.PUBLISHED,
                                 null,
-                                Instant.EPOCH));
+                                Instant.EPOCH,
+                                null));
     }
 
     private List<UUID> dueAt(Instant instant) {

@@ -40,6 +40,8 @@ class PersonColumnsIT {
 
     private static final Set<String> KEPT_AFTER_CLOSING =
             Set.of(
+                    // The proof of notice belongs to the minutes, and has only an id.
+                    "meeting_notice.recipient_id",
                     // Webhooks belong to their spaces.
                     "webhook.created_by");
 

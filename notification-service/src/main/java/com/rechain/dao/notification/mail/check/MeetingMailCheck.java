@@ -1,0 +1,179 @@
+package com.rechain.dao.notification.mail.check;
+
+import com.rechain.dao.notification.facts.client.VotingServiceApi;
+import com.rechain.dao.notification.facts.recipient.Contacts;
+import com.rechain.dao.notification.facts.recipient.Electorates;
+import com.rechain.dao.notification.facts.recipient.MailLink;
+import com.rechain.dao.notification.mail.meeting.MeetingMail;
+import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
+import com.rechain.dao.notification.news.preference.ChosenPreferences;
+import com.rechain.dao.notification.news.preference.NotificationKind;
+import com.rechain.dao.notification.news.preference.Preferences;
+import com.rechain.dao.notification.news.preference.Timing;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
+import com.rechain.dao.platform.domain.userservice.Contact;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.InviteeContact;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.RegisterEntry;
+import com.rechain.dao.platform.domain.userservice.IdsRequest;
+import com.rechain.dao.platform.domain.userservice.MailInvitee;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/**
+ * Decides who gets a mail about a meeting: it is still true, and its reader is still a member or
+ * invited.
+ */
+@ApplicationScoped
+public class MeetingMailCheck {
+    private final ElectorateApi users;
+    private final VotingServiceApi votes;
+    private final Electorates electorates;
+    private final Contacts contacts;
+    private final InvitationCheck invitations;
+    private final Preferences preferences;
+    private final Clock clock;
+
+    MeetingMailCheck(
+            @RestClient ElectorateApi users,
+            @RestClient VotingServiceApi votes,
+            Electorates electorates,
+            Contacts contacts,
+            InvitationCheck invitations,
+            Preferences preferences,
+            Clock clock) {
+        this.users = users;
+        this.votes = votes;
+        this.electorates = electorates;
+        this.contacts = contacts;
+        this.invitations = invitations;
+        this.preferences = preferences;
+        this.clock = clock;
+    }
+
+    /**
+     * The readers of those mails of one kind that are to be sent, by recipient. Throws if a service
+     * does not respond.
+     */
+    public Map<UUID, MeetingReader> readers(
+            Meeting meeting, MeetingMailKind kind, List<MeetingMail> mails) {
+        if (kind.asksToTakePart() && isOver(meeting)) {
+            return Map.of();
+        }
+        Collection<InviteeContact> invited =
+                electorates
+                        .invitees(
+                                meeting.spaceId(),
+                                mails.stream()
+                                        .filter(MeetingMail::invited)
+                                        .map(MeetingMail::recipientId)
+                                        .toList())
+                        .values();
+        Map<UUID, UUID> accounts = new HashMap<>();
+        mails.stream()
+                .filter(mail -> !mail.invited())
+                .forEach(mail -> accounts.put(mail.recipientId(), mail.recipientId()));
+        // An invitee who has joined meanwhile gets the mail of a member.
+        invited.forEach(one ->
+                Optional.ofNullable(one.memberId())
+                        .ifPresent(id -> accounts.put(one.invitationId(), id)));
+        Map<UUID, MeetingReader> readers = invitees(invited, kind);
+        Map<UUID, MeetingReader> members = members(meeting, kind, accounts.values());
+        accounts.forEach((recipient, account) ->
+                Optional.ofNullable(members.get(account))
+                        .ifPresent(reader -> readers.put(recipient, reader)));
+        return readers;
+    }
+
+    /** A live meeting may run past its planned end. */
+    private boolean isOver(Meeting meeting) {
+        MeetingDetails details = meeting.details();
+        return meeting.state() != MeetingState.NOTICED
+                || (details.form() == MeetingForm.POSTAL
+                        && !clock.instant().isBefore(details.endsAt()));
+    }
+
+    private Map<UUID, MeetingReader> members(
+            Meeting meeting, MeetingMailKind kind, Collection<UUID> accountIds) {
+        Collection<UUID> wanted =
+                kind == MeetingMailKind.REMINDER ? toRemind(meeting, accountIds) : accountIds;
+        Map<UUID, Contact> people = contacts.of(wanted);
+        List<RegisterEntry> members =
+                BulkCalls.of(
+                        wanted, some -> users.registered(meeting.spaceId(), new IdsRequest(some)));
+        Map<UUID, MeetingReader> readers = new HashMap<>();
+        for (RegisterEntry member : members) {
+            Contact contact = people.get(member.id());
+            if (contact != null && contact.address() != null) {
+                readers.put(member.id(), new MeetingReader(contact, member.signsIn(), null));
+            }
+        }
+        return readers;
+    }
+
+    /** Filters the members to those who want reminders, and lack a ballot on an open item. */
+    private List<UUID> toRemind(Meeting meeting, Collection<UUID> accountIds) {
+        ChosenPreferences chosen = preferences.of(List.copyOf(accountIds));
+        Set<UUID> unknown = new HashSet<>(accountIds);
+        unknown.removeIf(id ->
+                chosen.of(id, NotificationKind.VOTE_ENDS_SOON, meeting.spaceId()).mail()
+                        == Timing.NEVER);
+        List<UUID> missing = new ArrayList<>();
+        for (MeetingVote vote : meeting.votes()) {
+            if (vote.outcome() == null) {
+                missing.addAll(
+                        BulkCalls.of(
+                                unknown,
+                                some ->
+                                        votes.missingAmong(
+                                                        vote.proposalId(),
+                                                        false,
+                                                        new IdsRequest(some))
+                                                .voters()));
+                missing.forEach(unknown::remove);
+            }
+        }
+        return missing;
+    }
+
+    private Map<UUID, MeetingReader> invitees(
+            Collection<InviteeContact> invited, MeetingMailKind kind) {
+        Map<UUID, MailLink> links =
+                contacts.links(
+                        invited.stream().flatMap(one -> Stream.ofNullable(one.linkId())).toList());
+        Map<UUID, MeetingReader> readers = new HashMap<>();
+        for (InviteeContact one : invited) {
+            if (one.memberId() == null && links.get(one.linkId()) instanceof MailLink.Open link) {
+                readers.put(
+                        one.invitationId(),
+                        new MeetingReader(Objects.requireNonNull(one.reader()), false, link));
+            }
+        }
+        if (kind.followsPreferences(/* isInvitee= */ true)) {
+            Function<MailInvitee, Timing> timings = invitations.timings(links.values());
+            readers.values()
+                    .removeIf(reader ->
+                            timings.apply(Objects.requireNonNull(reader.invitee()))
+                                    == Timing.NEVER);
+        }
+        return readers;
+    }
+}

@@ -1,0 +1,84 @@
+package com.rechain.dao.notification.mail.meeting;
+
+import com.rechain.dao.notification.facts.client.MeetingBallotsApi;
+import com.rechain.dao.notification.facts.client.MeetingBallotsApi.NamedBallot;
+import com.rechain.dao.notification.facts.client.VoteResults;
+import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
+import com.rechain.dao.notification.facts.copy.SpaceName;
+import com.rechain.dao.notification.facts.copy.SpaceTimeZones;
+import com.rechain.dao.notification.facts.copy.Spaces;
+import com.rechain.dao.notification.facts.recipient.Contacts;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
+import com.rechain.dao.platform.domain.userservice.IdsRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/** Reads {@link MeetingFacts}. It throws if a service does not respond: the mails wait. */
+@ApplicationScoped
+public class MeetingFactsReader {
+    private final MeetingsApi meetings;
+    private final MeetingBallotsApi ballots;
+    private final VoteResults results;
+    private final Contacts contacts;
+    private final Spaces spaces;
+    private final SpaceTimeZones clocks;
+
+    MeetingFactsReader(
+            @RestClient MeetingsApi meetings,
+            @RestClient MeetingBallotsApi ballots,
+            VoteResults results,
+            Contacts contacts,
+            Spaces spaces,
+            SpaceTimeZones clocks) {
+        this.meetings = meetings;
+        this.ballots = ballots;
+        this.results = results;
+        this.contacts = contacts;
+        this.spaces = spaces;
+        this.clocks = clocks;
+    }
+
+    public Meeting meeting(UUID id) {
+        return meetings.meeting(id);
+    }
+
+    public MeetingFacts read(Meeting meeting, MeetingMailKind kind, List<UUID> memberIds) {
+        UUID spaceId = meeting.spaceId();
+        SpaceName space = spaces.names(List.of(spaceId)).get(spaceId);
+        boolean isClosing = kind == MeetingMailKind.RESULTS;
+        List<NamedBallot> cast =
+                isClosing
+                        ? BulkCalls.of(
+                                memberIds,
+                                some -> ballots.ballots(meeting.id(), new IdsRequest(some)))
+                        : List.of();
+        return new MeetingFacts(
+                meeting,
+                space == null ? null : space.name(),
+                clocks.timeZones(List.of(spaceId)).get(spaceId),
+                kind.hasCalendar() ? meetings.calendar(meeting.id()) : null,
+                isClosing ? results(meeting) : Map.of(),
+                cast.stream().collect(Collectors.groupingBy(NamedBallot::voterId)),
+                contacts.of(
+                        cast.stream().flatMap(one -> Stream.ofNullable(one.holderId())).toList()));
+    }
+
+    private Map<UUID, ResultResponse> results(Meeting meeting) {
+        Map<UUID, ResultResponse> found = new HashMap<>();
+        for (MeetingVote vote : meeting.votes()) {
+            if (!MeetingVote.CANCELED.equals(vote.outcome())) {
+                results.find(vote.proposalId()).ifPresent(one -> found.put(vote.proposalId(), one));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,41 @@
+package com.rechain.dao.notification.mail.meeting;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+/**
+ * A queued mail about a meeting. Its address, link and text are looked up when it is sent.
+ *
+ * @param recipientId an account, or the invitation of an invitee
+ * @param at when it was queued, or when the link or the code was used
+ */
+public record MeetingMail(
+        MeetingMailKind kind, UUID meetingId, UUID recipientId, boolean invited, Instant at) {
+    /** Reads what {@link #values} has written. */
+    public static MeetingMail of(Map<String, String> values) {
+        UnaryOperator<String> value = name -> Objects.requireNonNull(values.get(name), name);
+        return new MeetingMail(
+                MeetingMailKind.valueOf(value.apply("kind")),
+                UUID.fromString(value.apply("meetingId")),
+                UUID.fromString(value.apply("recipientId")),
+                Boolean.parseBoolean(value.apply("invited")),
+                Instant.parse(value.apply("at")));
+    }
+
+    public Map<String, String> values() {
+        return Map.of(
+                "kind",
+                kind.name(),
+                "meetingId",
+                meetingId.toString(),
+                "recipientId",
+                recipientId.toString(),
+                "invited",
+                Boolean.toString(invited),
+                "at",
+                at.toString());
+    }
+}

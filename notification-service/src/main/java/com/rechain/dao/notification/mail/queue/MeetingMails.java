@@ -1,0 +1,136 @@
+package com.rechain.dao.notification.mail.queue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.notification.mail.meeting.MeetingMail;
+import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
+import com.rechain.dao.notification.mail.meeting.NoticeRows;
+import com.rechain.dao.notification.mail.meeting.NoticeState;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.RegisterEntry;
+import com.rechain.dao.platform.encoding.UncheckedJson;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Queues the mails about a meeting, and notes what becomes of its notice. */
+@ApplicationScoped
+public class MeetingMails {
+    /** The kind of these mails in the queue. */
+    public static final String KIND = "MEETING";
+
+    private static final String ADD =
+            "INSERT IGNORE INTO mail (id, kind, account_id, details, urgent, state, tries, due_at, give_up_at, created_at) VALUES ";
+
+    private final Primary primary;
+    private final MailConfig config;
+    private final ObjectMapper json;
+    private final Clock clock;
+
+    MeetingMails(Primary primary, MailConfig config, ObjectMapper json, Clock clock) {
+        this.primary = primary;
+        this.config = config;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    private record NoticeChange(UUID meetingId, NoticeState state) {}
+
+    public static boolean isOne(ClaimedMail mail) {
+        return mail.kind().equals(KIND);
+    }
+
+    /** Queues a mail for each of the people who has an address, once for each {@code mailingId}. */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void add(
+            UUID mailingId, MeetingMailKind kind, UUID meetingId, List<RegisterEntry> people) {
+        Instant now = clock.instant();
+        List<MeetingMail> mails =
+                people.stream()
+                        .filter(RegisterEntry::byMail)
+                        .map(one -> new MeetingMail(kind, meetingId, one.id(), one.invited(), now))
+                        .toList();
+        if (!mails.isEmpty()) {
+            primary.call(Sql.of(ADD).rows(mails, mail -> row(mailingId, mail))::update);
+        }
+        if (kind == MeetingMailKind.NOTICE && !people.isEmpty()) {
+            primary.call(connection -> NoticeRows.add(connection, meetingId, people, now));
+        }
+    }
+
+    /**
+     * Queues a single mail. It is not urgent: a full hall must not delay the mails that sign people
+     * in.
+     */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void add(UUID eventId, MeetingMail mail) {
+        primary.call(Sql.of(ADD).rows(List.of(mail), one -> row(eventId, one))::update);
+    }
+
+    private List<@Nullable Object> row(UUID mailingId, MeetingMail mail) {
+        Instant now = clock.instant();
+        return Sql.row(
+                UUID.nameUUIDFromBytes(
+                        (mailingId + " " + mail.recipientId()).getBytes(StandardCharsets.UTF_8)),
+                KIND,
+                mail.invited() ? null : mail.recipientId(),
+                UncheckedJson.text(json, mail.values()),
+                false,
+                "WAITING",
+                0,
+                now,
+                now.plus(config.giveUpAfter()),
+                now);
+    }
+
+    /** Stores the outcomes of notices. Other mails cost no statement. */
+    void record(Connection connection, List<MailOutcome> outcomes, Instant now)
+            throws SQLException {
+        Map<NoticeChange, List<UUID>> changes = new HashMap<>();
+        for (MailOutcome outcome : outcomes) {
+            MeetingMail mail =
+                    isOne(outcome.mail()) ? MeetingMail.of(outcome.mail().values()) : null;
+            if (mail != null && mail.kind() == MeetingMailKind.NOTICE) {
+                state(outcome, config.enabled())
+                        .ifPresent(state ->
+                                changes.computeIfAbsent(
+                                                new NoticeChange(mail.meetingId(), state),
+                                                _ -> new ArrayList<>())
+                                        .add(mail.recipientId()));
+            }
+        }
+        for (Map.Entry<NoticeChange, List<UUID>> same : changes.entrySet()) {
+            NoticeRows.change(
+                    connection,
+                    same.getKey().meetingId(),
+                    same.getValue(),
+                    same.getKey().state(),
+                    now);
+        }
+    }
+
+    /** The state of a notice after a try; empty if it stays the same. */
+    static Optional<NoticeState> state(MailOutcome outcome, boolean mailEnabled) {
+        if (!mailEnabled) {
+            return Optional.of(NoticeState.TURNED_OFF);
+        }
+        boolean isLate =
+                outcome.countsAsTry()
+                        && outcome.mail().tries() >= InvitationMailReports.DELAYED_AFTER_TRIES;
+        return outcome.nextTry() == null || isLate
+                ? Optional.of(NoticeState.valueOf(outcome.name()))
+                : Optional.empty();
+    }
+}

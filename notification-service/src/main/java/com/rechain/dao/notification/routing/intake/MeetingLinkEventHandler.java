@@ -1,0 +1,55 @@
+package com.rechain.dao.notification.routing.intake;
+
+import static com.rechain.dao.notification.routing.intake.EventFields.required;
+
+import com.rechain.dao.notification.mail.meeting.MeetingMail;
+import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
+import com.rechain.dao.notification.mail.queue.MeetingMails;
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queues the security notice that a member's link or code for a meeting was used for the first
+ * time.
+ */
+@ApplicationScoped
+public class MeetingLinkEventHandler implements EventHandler {
+    private final MeetingMails mails;
+    private final EventPayloads payloads;
+
+    MeetingLinkEventHandler(MeetingMails mails, EventPayloads payloads) {
+        this.mails = mails;
+        this.payloads = payloads;
+    }
+
+    /** The fields that are read from the event. */
+    record UseFacts(
+            @Nullable UUID meetingId,
+            @Nullable UUID userId,
+            boolean byLetter,
+            @Nullable Instant usedAt) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of("meeting.link-used.v1");
+    }
+
+    @Override
+    public void handle(Event event) {
+        UseFacts use = payloads.read(event, UseFacts.class);
+        MeetingMail mail =
+                new MeetingMail(
+                        use.byLetter() ? MeetingMailKind.CODE_USED : MeetingMailKind.LINK_USED,
+                        required(use.meetingId(), "meetingId"),
+                        required(use.userId(), "userId"),
+                        false,
+                        required(use.usedAt(), "usedAt"));
+        mails.add(event.id(), mail);
+    }
+}

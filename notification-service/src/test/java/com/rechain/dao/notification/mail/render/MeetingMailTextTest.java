@@ -1,0 +1,221 @@
+package com.rechain.dao.notification.mail.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.notification.facts.client.MeetingBallotsApi.NamedBallot;
+import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
+import com.rechain.dao.notification.mail.meeting.MeetingFacts;
+import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.userservice.Contact;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What the mails about a meeting say. */
+class MeetingMailTextTest {
+    private static final UUID ADA = SampleMails.ID;
+    private static final UUID BEN = new UUID(2, 2);
+    private static final Instant START = Instant.parse("2027-03-04T18:00:00Z");
+
+    private final Map<UUID, ResultResponse> results = new HashMap<>();
+    private final List<NamedBallot> ballots = new ArrayList<>();
+    private final List<MeetingItem> items;
+
+    MeetingMailTextTest() throws IOException {
+        MeetingAmendment fifty =
+                new MeetingAmendment(
+                        BEN,
+                        BEN,
+                        START,
+                        MeetingAmendment.AmendmentState.ADOPTED,
+                        "",
+                        text("A fee of 50"),
+                        null,
+                        null,
+                        List.of(vote("FIRST", "OWN")));
+        items =
+                List.of(
+                        item("Welcome", true),
+                        item("A fee of 60", true, vote("FIRST", "PAPER"))
+                                .withAmendments(List.of(fifty))
+                                .amendedTo(fifty.text()),
+                        item(
+                                "The board",
+                                true,
+                                vote("FIRST", "URN"),
+                                vote("SECOND_ROUND", "PROXY")),
+                        item(
+                                "New oars",
+                                false,
+                                new MeetingVote(
+                                        BEN,
+                                        MeetingVote.VoteKind.FIRST,
+                                        "",
+                                        START,
+                                        START,
+                                        List.of(),
+                                        "CANCELED",
+                                        null,
+                                        ""),
+                                vote("AGAIN", null)));
+    }
+
+    @Test
+    void theNoticeHasTimePlaceAndTheAgendaAsItWasSent() throws IOException {
+        RenderedMail mail = write(MeetingMailKind.NOTICE, MeetingForm.HYBRID, Language.EN, true);
+
+        assertThat(mail.subject()).isEqualTo("Notice of meeting: Spring meeting");
+        assertThat(mail.text())
+                .containsSubsequence(
+                        "Hello Ada Okafor",
+                        "in person and online",
+                        "Thursday, March 4, 2027, 7:00",
+                        "Place: The boathouse",
+                        "How to join online: Dial 123",
+                        "at most 2",
+                        "1. Welcome\n2. A fee of 60\n3. The board\n",
+                        "Do not forward")
+                .doesNotContain("New oars");
+    }
+
+    @Test
+    void theClosingMailHasEveryVoteAndEachBallotInTheReadersName() throws IOException {
+        assertThat(write(MeetingMailKind.RESULTS, MeetingForm.HALL, Language.EN, true).text())
+                .containsSubsequence(
+                        "2. A fee of 50 · amendment\nAccepted.\nYou voted online on Thursday",
+                        "75% of the votes present or represented",
+                        "Present or represented: 33 of 40",
+                        "- For: 21",
+                        "2. A fee of 50\nAccepted.\nThe tellers entered for you: Against",
+                        "3. The board\nAccepted.\nThe tellers noted that you voted",
+                        "3. The board · second round\nAccepted.\nBen voted with your proxy.",
+                        "4. New oars · not in the notice · entered afterwards\nThe vote was canceled.",
+                        "4. New oars · repeated vote · not in the notice\nAccepted.\nNo ballot was cast in your name.");
+    }
+
+    @Test
+    void aMemberWhoCannotSignInIsNotToldToSignOut() throws IOException {
+        assertThat(write(MeetingMailKind.LINK_USED, MeetingForm.HALL, Language.EN, true).text())
+                .contains("Sign out everywhere");
+        assertThat(write(MeetingMailKind.LINK_USED, MeetingForm.HALL, Language.EN, false).text())
+                .contains("Tell the chair")
+                .doesNotContain("Sign out");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyMailNamesItsMeetingAndHasOneButton(Language language) throws IOException {
+        for (MeetingMailKind kind : MeetingMailKind.values()) {
+            for (MeetingForm form : MeetingForm.values()) {
+                RenderedMail mail = write(kind, form, language, true);
+
+                assertThat(mail.subject()).contains("Spring meeting");
+                assertThat(mail.html())
+                        .containsOnlyOnce("<a ")
+                        .contains("https://dao.example/personal");
+            }
+        }
+    }
+
+    private RenderedMail write(
+            MeetingMailKind kind, MeetingForm form, Language language, boolean signsIn)
+            throws IOException {
+        MeetingDetails details =
+                new MeetingDetails(
+                        "Spring meeting",
+                        form,
+                        START,
+                        START.plusSeconds(7200),
+                        "The boathouse",
+                        "Dial 123",
+                        2,
+                        true,
+                        null);
+        Meeting meeting =
+                new Meeting(
+                        ADA,
+                        ADA,
+                        MeetingState.NOTICED,
+                        details,
+                        null,
+                        items,
+                        List.of(),
+                        "",
+                        null,
+                        null,
+                        0,
+                        null,
+                        1,
+                        1);
+        return new SampleMails(language)
+                .ofMeeting(
+                        kind,
+                        new MeetingFacts(
+                                meeting,
+                                SampleMails.SPACE,
+                                null,
+                                null,
+                                results,
+                                Map.of(ADA, ballots),
+                                Map.of(BEN, new Contact(BEN, null, null, null, "Ben", null))),
+                        signsIn);
+    }
+
+    /** An accepted vote, in which Ada's weight was cast in this way, if any. */
+    private MeetingVote vote(String kind, @Nullable String way) throws IOException {
+        UUID id = UUID.randomUUID();
+        String result =
+                SampleMails.RESULT
+                        .replace("FOR_AGAINST", "PRESENT_WEIGHT")
+                        .replace(
+                                "\"eligible\":{", "\"eligible\":{\"present\":{\"voters\":\"33\"},");
+        results.put(id, new ObjectMapper().readValue(result, ResultResponse.class));
+        if (way != null) {
+            ballots.add(new NamedBallot(id, ADA, way, BEN, START, "Against"));
+        }
+        return new MeetingVote(
+                id,
+                MeetingVote.VoteKind.valueOf(kind),
+                "",
+                START,
+                null,
+                List.of(),
+                "SUCCEEDED",
+                null,
+                "");
+    }
+
+    private static MeetingItem item(String title, boolean inNotice, MeetingVote... votes) {
+        return new MeetingItem(
+                UUID.randomUUID(),
+                text(title),
+                null,
+                null,
+                inNotice,
+                "",
+                List.of(),
+                List.of(votes));
+    }
+
+    private static MeetingText text(String title) {
+        return new MeetingText(title, "", List.of(), "");
+    }
+}
